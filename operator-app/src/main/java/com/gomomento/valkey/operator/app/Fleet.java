@@ -114,10 +114,7 @@ final class Fleet implements AutoCloseable {
          * is logged, and only this cluster waits: the step is repeated after a pause that grows from 2 s to 30 s.
          */
         private ReconcileLoop.Outcome step(String reason) {
-            Span span = Span.of(Level.INFO, "operator::controller", "reconciling object")
-                    .with("object.ref", reference(key))
-                    .with("object.reason", reason);
-            return Spans.call(span, () -> {
+            return Spans.call(span(key, reason), () -> {
                 try {
                     ReconcileLoop.Outcome outcome = loop.step(key, ledger, clock);
                     retry = FIRST_RETRY;
@@ -132,6 +129,17 @@ final class Fleet implements AutoCloseable {
                 }
             });
         }
+    }
+
+    /** Runs what follows the end of a connection to a primary in the cluster's span, so that its log lines have the namespace. */
+    static void onHangUp(ClusterKey key, Runnable work) {
+        Spans.in(span(key, "connection to primary ended"), work);
+    }
+
+    private static Span span(ClusterKey key, String reason) {
+        return Span.of(Level.INFO, "operator::controller", "reconciling object")
+                .with("object.ref", reference(key))
+                .with("object.reason", reason);
     }
 
     /** The cluster's name in log lines, {@code ValkeyCluster.v1alpha1.valkey.gomomento.com/NAME.NAMESPACE}. */

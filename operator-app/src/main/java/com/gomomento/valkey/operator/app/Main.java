@@ -55,7 +55,8 @@ public final class Main {
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
-        GlideValkeyPort valkey = new GlideValkeyPort();
+        GlideValkeyPort valkey =
+                new GlideValkeyPort(GlideValkeyPort.Settings.DEFAULT, Clock.systemUTC(), Fleet::onHangUp);
         ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, new SlfJournal(), config.defaultZoneSpread());
         Fleet fleet = new Fleet(loop, Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -73,13 +74,22 @@ final class ActionExecutor {
             // Copying functions takes a while, so do it first. Otherwise the guard would check an outdated state.
             functions.before(claim, target, targets);
         }
+        return guarded(target, action, seen -> perform(targets, seen, action));
+    }
+
+    /** Lets a replica stand for election at once. */
+    ActionResult elect(Target replica, Failover takeover) {
+        return guarded(replica, takeover, seen -> tell(seen, List.of("CLUSTER", "FAILOVER", "FORCE")));
+    }
+
+    private ActionResult guarded(Target target, ValkeyAction action, Function<Seen, ActionResult> command) {
         return switch (look(target)) {
             case Unseen unseen -> new Rejected(action.node() + ": " + unseen.reason());
             case Seen seen ->
                 switch (Guards.check(action, seen.now())) {
                     case Guards.No no -> new Rejected(no.reason());
                     case Guards.Done done -> new AlreadyDone();
-                    case Guards.Go go -> perform(targets, seen, action);
+                    case Guards.Go go -> command.apply(seen);
                 };
         };
     }
@@ -91,7 +101,7 @@ final class ActionExecutor {
             case ValkeyAction.Replicate replicate ->
                 tell(seen, List.of("CLUSTER", "REPLICATE", replicate.primary().value()));
             case ValkeyAction.Forget forget -> forget(seen, forget);
-            case ValkeyAction.Failover failover -> tell(seen, command(failover));
+            case ValkeyAction.Failover failover -> tell(seen, failover(failover.mode()));
             case ValkeyAction.MoveSlots move ->
                 functions.before(move, seen, targets).orElseGet(() -> switch (move.method()) {
                     case ATOMIC -> tell(seen, migrate(move));
@@ -226,10 +236,10 @@ final class ActionExecutor {
                 : result;
     }
 
-    private static List<String> command(Failover failover) {
-        return switch (failover.mode()) {
+    private static List<String> failover(Failover.Mode mode) {
+        return switch (mode) {
             case GRACEFUL, SPREAD -> List.of("CLUSTER", "FAILOVER");
-            case TAKEOVER -> List.of("CLUSTER", "FAILOVER", failover.voted() ? "FORCE" : "TAKEOVER");
+            case TAKEOVER -> List.of("CLUSTER", "FAILOVER", "TAKEOVER");
         };
     }
 

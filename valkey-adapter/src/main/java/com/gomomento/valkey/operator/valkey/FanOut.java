@@ -1,8 +1,14 @@
 package com.gomomento.valkey.operator.valkey;
 
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +47,25 @@ final class FanOut implements AutoCloseable {
             results.add(result(subjects.get(i), futures.get(i), end, otherwise));
         }
         return List.copyOf(results);
+    }
+
+    /**
+     * Asks all servers at the same time, and returns the answers that came within {@code limit}. A late question runs on to its own limit,
+     * because an interruption would close a connection that others use.
+     */
+    <R> SortedMap<NodeName, R> byName(List<Target> servers, Duration limit, Function<Target, Optional<R>> question) {
+        long end = System.nanoTime() + limit.toNanos();
+        SortedMap<NodeName, Future<Optional<R>>> futures = new TreeMap<>();
+        SortedMap<NodeName, R> answers = new TreeMap<>();
+        try {
+            servers.forEach(server ->
+                    futures.put(server.name(), CompletableFuture.supplyAsync(() -> question.apply(server), threads)));
+        } catch (RejectedExecutionException e) {
+            return answers;
+        }
+        futures.forEach((name, future) ->
+                result(name, future, end, (_, _) -> Optional.empty()).ifPresent(answer -> answers.put(name, answer)));
+        return answers;
     }
 
     private static <S, R> R result(S subject, Future<R> future, long end, BiFunction<S, String, R> otherwise) {

@@ -2,25 +2,23 @@ package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
-import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /**
  * Connects the core to valkey-servers, with GLIDE. Thread-safe. Every call ends within the limits in {@link Settings},
@@ -34,16 +32,13 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      */
     private static final int LINES_AT_ONCE = 32_000;
 
-    /** A port of a living machine answers within a millisecond. */
-    private static final Duration PORTS = Duration.ofMillis(100);
-
     private final Semaphore lines = new Semaphore(LINES_AT_ONCE);
     private final Settings settings;
     private final InstantSource clock;
     private final Connections connections;
     private final FanOut fanOut;
     private final ActionExecutor executor;
-    private final Lifelines lifelines = new Lifelines();
+    private final Lifelines lifelines;
     private final Thread housekeeper;
 
     /** Creates a port with {@link Settings#DEFAULT} and the system clock. */
@@ -57,6 +52,17 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param clock gives samples their time
      */
     public GlideValkeyPort(Settings settings, InstantSource clock) {
+        this(settings, clock, (_, work) -> work.run());
+    }
+
+    /**
+     * Creates a port that lets its owner take part when a held connection ends.
+     *
+     * @param clock gives samples their time
+     * @param onHangUp must run the work that it is given for a cluster, for instance inside a span of the log
+     */
+    public GlideValkeyPort(Settings settings, InstantSource clock, BiConsumer<ClusterKey, Runnable> onHangUp) {
+        this.lifelines = new Lifelines(onHangUp);
         this.settings = settings;
         this.clock = clock;
         this.connections = new Connections(settings, System::nanoTime);
@@ -164,43 +170,8 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     @Override
-    public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
-        lifelines.hold(cluster, servers, hungUp);
-    }
-
-    @Override
-    public SortedMap<NodeName, Listening> listening(List<Target> servers) {
-        return byName(
-                servers,
-                fanOut.all(
-                        servers,
-                        PORTS.multipliedBy(3),
-                        server -> Optional.of(SocketProbe.listening(server, PORTS)),
-                        (_, _) -> Optional.empty()));
-    }
-
-    @Override
-    public SortedMap<NodeName, Set<NodeId>> callers(List<Target> servers) {
-        return byName(
-                servers, fanOut.all(servers, settings.longestObservation(), this::callers, (_, _) -> Optional.empty()));
-    }
-
-    private Optional<Set<NodeId>> callers(Target server) {
-        try {
-            return Optional.of(LinksReader.callers(connections.ask(server, LinksReader.QUESTIONS)));
-        } catch (NoAnswer | MalformedReply e) {
-            return Optional.empty();
-        }
-    }
-
-    /** Leaves out targets without an answer. */
-    private static <T> SortedMap<NodeName, T> byName(List<Target> targets, List<Optional<T>> answers) {
-        SortedMap<NodeName, T> byName = new TreeMap<>();
-        for (int i = 0; i < targets.size(); i++) {
-            NodeName name = targets.get(i).name();
-            answers.get(i).ifPresent(answer -> byName.put(name, answer));
-        }
-        return Check.sortedCopy(byName);
+    public Optional<FailoverPort> failovers() {
+        return Optional.of(new Failovers(lifelines, connections, fanOut, executor));
     }
 
     @Override
@@ -231,9 +202,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @return one sample for each target that answered
      */
     public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
-        List<Optional<LoadSample>> samples =
-                fanOut.all(targets, settings.longestObservation(), this::sample, (target, failure) -> Optional.empty());
-        return byName(targets, samples);
+        return fanOut.byName(targets, settings.longestObservation(), this::sample);
     }
 
     private Optional<LoadSample> sample(Target target) {

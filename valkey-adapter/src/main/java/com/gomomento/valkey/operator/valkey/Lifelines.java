@@ -2,11 +2,10 @@ package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.HangUp;
+import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -34,12 +34,17 @@ final class Lifelines implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1000;
 
     private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
+    private final BiConsumer<ClusterKey, Runnable> onHangUp;
     private boolean closed;
 
-    /** A server that is held. A new pod of the same name has another address or another password. */
+    Lifelines(BiConsumer<ClusterKey, Runnable> onHangUp) {
+        this.onHangUp = onHangUp;
+    }
+
+    /** A server that is held. */
     private record Address(NodeName name, String ip, int port) {}
 
-    /** See {@link com.gomomento.valkey.operator.core.port.ValkeyPort#hold}. */
+    /** See {@link com.gomomento.valkey.operator.core.port.FailoverPort#hold}. */
     synchronized void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
         if (closed) {
             return;
@@ -56,8 +61,10 @@ final class Lifelines implements AutoCloseable {
             }
             return surplus;
         });
-        wanted.forEach((address, target) ->
-                lines.computeIfAbsent(address, _ -> new Line(target, hungUp)).hungUp = hungUp);
+        wanted.forEach((address, target) -> {
+            Runnable report = () -> onHangUp.accept(cluster, () -> report(hungUp.apply(target.name())));
+            lines.computeIfAbsent(address, _ -> new Line(target, report)).update(target, report);
+        });
         if (lines.isEmpty()) {
             clusters.remove(cluster);
         }
@@ -74,25 +81,32 @@ final class Lifelines implements AutoCloseable {
         clusters.clear();
     }
 
-    /** How a connection ended. */
-    private enum Ending {
-        /** The other side ended it, or refused it. */
-        BY_SERVER,
-        /** The server can't be reached, or its machine has fallen silent. */
-        SILENCE
+    private static void report(HangUp hangUp) {
+        try {
+            for (Optional<Duration> again = hangUp.step(); again.isPresent(); again = hangUp.step()) {
+                Thread.sleep(again.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static final class Line {
-        private final Target target;
+        private volatile Target target;
         private final Thread thread;
         private volatile Socket socket = new Socket();
-        private volatile Function<NodeName, HangUp> hungUp;
+        private volatile Runnable report;
         private volatile boolean released;
 
-        Line(Target target, Function<NodeName, HangUp> hungUp) {
+        Line(Target target, Runnable report) {
             this.target = target;
-            this.hungUp = hungUp;
+            this.report = report;
             this.thread = Thread.ofVirtual().name("lifeline " + target.name()).start(this::run);
+        }
+
+        void update(Target newTarget, Runnable newReport) {
+            target = newTarget;
+            report = newReport;
         }
 
         /** Closes the connection. What is being done about an earlier end goes on. */
@@ -112,10 +126,10 @@ final class Lifelines implements AutoCloseable {
                 while (!released) {
                     Thread.sleep(pause);
                     long begin = System.nanoTime();
-                    Ending ending = hold();
+                    boolean ended = hold();
                     boolean good = System.nanoTime() - begin > GOOD.toNanos();
-                    if (ending == Ending.BY_SERVER && !released) {
-                        report(hungUp.apply(target.name()));
+                    if (ended && !released) {
+                        report.run();
                     }
                     pause = good ? Duration.ZERO : next(pause);
                 }
@@ -130,29 +144,19 @@ final class Lifelines implements AutoCloseable {
             return doubled.compareTo(LAST_PAUSE) < 0 ? doubled : LAST_PAUSE;
         }
 
-        private static void report(HangUp hangUp) throws InterruptedException {
-            Optional<Duration> again = hangUp.step();
-            while (again.isPresent()) {
-                Thread.sleep(again.get());
-                again = hangUp.step();
-            }
-        }
-
-        /** Connects, and returns when the connection has ended. */
-        private Ending hold() {
+        /** Connects, and returns true when the connection has ended. Returns false if there was none. */
+        private boolean hold() {
             try (Socket mine = new Socket()) {
                 socket = mine;
                 if (released) {
-                    return Ending.SILENCE;
+                    return false;
                 }
                 mine.connect(new InetSocketAddress(target.ip(), target.port()), CONNECT_MILLIS);
                 mine.setKeepAlive(true);
                 waitForEnd(mine);
-                return Ending.BY_SERVER;
-            } catch (ConnectException e) {
-                return SocketProbe.isRefusal(e) ? Ending.BY_SERVER : Ending.SILENCE;
+                return true;
             } catch (IOException e) {
-                return Ending.SILENCE;
+                return false;
             }
         }
 

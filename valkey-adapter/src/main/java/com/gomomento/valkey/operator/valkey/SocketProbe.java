@@ -72,7 +72,7 @@ final class SocketProbe {
     }
 
     /** True if nothing listens on the port. The same exception also means an unreachable host, so its words decide. */
-    static boolean isRefusal(ConnectException failure) {
+    private static boolean isRefusal(ConnectException failure) {
         return String.valueOf(failure.getMessage()).contains("refused");
     }
 

@@ -8,6 +8,9 @@ package com.gomomento.valkey.operator.core.observe;
  */
 public record Listening(Port clients, Port bus) {
 
+    /** Neither port answers. */
+    public static final Listening SILENT = new Listening(Port.SILENT, Port.SILENT);
+
     /** The answer of a port to somebody who wants to connect. */
     public enum Port {
         /** It accepts connections. The kernel does that even if the process hangs. */

@@ -133,10 +133,8 @@ public sealed interface ValkeyAction extends Action {
      * @param nodeId its id
      * @param primary node id of the primary that it replaces
      * @param mode how it takes over
-     * @param voted whether most of the other primaries must agree ({@code FORCE} in place of {@code TAKEOVER}). They agree at once,
-     *     although none of them has noticed yet that the primary is dead. Then no two replicas can take over.
      */
-    record Failover(NodeName node, NodeId nodeId, NodeId primary, Mode mode, boolean voted) implements ValkeyAction {
+    record Failover(NodeName node, NodeId nodeId, NodeId primary, Mode mode) implements ValkeyAction {
 
         /** How a replica becomes a primary. */
         public enum Mode {
@@ -144,19 +142,13 @@ public sealed interface ValkeyAction extends Action {
             GRACEFUL,
             /** Like {@link #GRACEFUL}, done so that no machine has most primaries. */
             SPREAD,
-            /** The primary is dead. Without a vote, this needs no other primary ({@code TAKEOVER}). */
+            /** The primary is dead and too few primaries are left to vote ({@code TAKEOVER}). */
             TAKEOVER
         }
 
-        /** Refuses a node that would replace itself, and a vote about a primary that lives. */
+        /** Refuses a node that would replace itself. */
         public Failover {
             Check.that(!nodeId.equals(primary), "node " + nodeId + " can't replace itself");
-            Check.that(!voted || mode == Mode.TAKEOVER, "a vote about a primary that lives");
-        }
-
-        /** Creates a failover about which no other primary votes. */
-        public Failover(NodeName node, NodeId nodeId, NodeId primary, Mode mode) {
-            this(node, nodeId, primary, mode, false);
         }
 
         @Override

@@ -1,24 +1,18 @@
 package com.gomomento.valkey.operator.core.port;
 
 import com.gomomento.valkey.operator.core.model.Check;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
-import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * Everything that the core needs from the valkey-servers. Every call ends by a deadline. The implementation manages its
@@ -62,48 +56,10 @@ public interface ValkeyPort {
     List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions);
 
     /**
-     * Holds an idle connection to each of these servers of a cluster, and to no other server of it. When the other side ends one,
-     * the server may have ended. Then {@code hungUp} is told at once, and its answer is called until it is done. After that, a new
-     * connection is opened.
-     *
-     * <p>An implementation that does not override this never notices. Then a dead primary's shard takes no writes until Valkey
-     * elects a replica, or Kubernetes reports the end of the pod.
-     *
-     * @param cluster whose connections these are
-     * @param servers none once the cluster is gone
-     * @param hungUp replaces the one of the last call
+     * Returns the means for fast failovers. Without them, a dead primary's shard takes no writes until Valkey elects a replica.
      */
-    default void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {}
-
-    /** Deals with the end of one held connection, step by step. */
-    @FunctionalInterface
-    interface HangUp {
-
-        /**
-         * Takes the next step.
-         *
-         * @return how long to wait before the next one; empty if there is nothing more to do
-         */
-        Optional<Duration> step();
-    }
-
-    /**
-     * Finds out whether processes listen on the ports of these servers. Ends within a fraction of a second.
-     *
-     * @return one entry for each server; none at all if the implementation can't tell
-     */
-    default SortedMap<NodeName, Listening> listening(List<Target> servers) {
-        return new TreeMap<>();
-    }
-
-    /**
-     * Asks servers which other nodes hold a connection to their cluster bus ({@code CLUSTER LINKS}). A process that has ended holds
-     * none.
-     *
-     * @return node ids for each server that answered
-     */
-    default SortedMap<NodeName, Set<NodeId>> callers(List<Target> servers) {
-        return new TreeMap<>();
+    default Optional<FailoverPort> failovers() {
+        return Optional.empty();
     }
 
     /**
@@ -126,6 +82,11 @@ public interface ValkeyPort {
         /** Creates a target that is not asked for any directive. */
         public Target(NodeName name, String ip, int port, SecretText password) {
             this(name, ip, port, password, new TreeSet<>());
+        }
+
+        /** Returns how to reach another member of the same cluster. */
+        public Target at(NodeName member, String address) {
+            return new Target(member, address, port, password);
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /** The log line for each action that has changed something. Users' alerts match on these messages. */
 final class ActionJournal {
 
+    static final String FAILOVER = "operator.controller.failover";
     private static final String CONTROLLER = "operator.controller";
     private static final String BOOTSTRAP = "operator.controller.bootstrap";
     private static final String SLOTS = "operator.controller.slots";
@@ -179,14 +180,16 @@ final class ActionJournal {
         String message = switch (failover.mode()) {
             case GRACEFUL -> "failover to up-to-date replica for rolling upgrade";
             case SPREAD -> "failover to replica on another machine";
-            case TAKEOVER ->
-                failover.voted()
-                        ? "primary has ended, issued FAILOVER FORCE on replica"
-                        : "no quorum — issued TAKEOVER on replica";
+            case TAKEOVER -> "no quorum — issued TAKEOVER on replica";
         };
+        return ofFailover(key, failover, message);
+    }
+
+    /** Returns the line for a failover that has a reason of its own. */
+    static Journal.Entry ofFailover(ClusterKey key, ValkeyAction.Failover failover, String message) {
         return of(
                 key,
-                "operator.controller.failover",
+                FAILOVER,
                 message,
                 "node",
                 failover.node().value(),
@@ -198,8 +201,12 @@ final class ActionJournal {
         return Optional.of(of(key, target, message, fields));
     }
 
-    /** Leaves out fields with an empty text. */
     private static Journal.Entry of(ClusterKey key, String target, String message, Object... fields) {
+        return of(Journal.Level.INFO, key, target, message, fields);
+    }
+
+    /** Returns a line about a cluster. Leaves out fields with an empty text. */
+    static Journal.Entry of(Journal.Level level, ClusterKey key, String target, String message, Object... fields) {
         SequencedMap<String, Object> named = new LinkedHashMap<>();
         named.put("cluster_name", key.name());
         for (int i = 0; i < fields.length; i += 2) {
@@ -207,6 +214,6 @@ final class ActionJournal {
                 named.put((String) fields[i], fields[i + 1]);
             }
         }
-        return new Journal.Entry(Journal.Level.INFO, target, message, named);
+        return new Journal.Entry(level, target, message, named);
     }
 }

@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
@@ -28,7 +27,6 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.rescue.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -121,15 +119,17 @@ public final class ReconcileLoop {
         Instant now = clock.instant();
         return switch (kubernetes.observe(key)) {
             case KubernetesPort.Gone ignored -> {
-                letGo(key);
+                UrgentFailovers.letGo(valkey, key);
                 yield new Outcome(Ledger.EMPTY, Duration.ZERO, true);
             }
             case KubernetesPort.Undecodable(String reason) -> {
                 warn(key, "read ValkeyCluster", reason);
+                UrgentFailovers.letGo(valkey, key);
                 yield new Outcome(ledger, UNDECODABLE_POLL, false);
             }
             case KubernetesPort.Obscured(var declaration, var published, String reason) -> {
                 warn(key, "read members", reason);
+                UrgentFailovers.letGo(valkey, key);
                 if (declaration.deleting()) {
                     yield new Outcome(ledger, UNDECODABLE_POLL, false);
                 }
@@ -142,7 +142,7 @@ public final class ReconcileLoop {
             when present.declaration().deleting() -> {
                 // The cluster owns everything, so garbage collection deletes it all. That needs neither the operator
                 // nor Valkey.
-                letGo(key);
+                UrgentFailovers.letGo(valkey, key);
                 yield new Outcome(ledger, UNDECODABLE_POLL, false);
             }
             case KubernetesPort.Present present -> step(present, ledger, now, clock);
@@ -154,11 +154,13 @@ public final class ReconcileLoop {
         Resolution resolution = SpecResolver.resolve(declaration, present.catalog(), defaultZoneSpread);
         Optional<ClusterSpec> spec = usableSpec(resolution, ledger);
         SortedMap<NodeName, ValkeyPort.Target> targets = targets(present.view(), spec, ledger, now);
-        Results farewells = farewells(present, targets, ledger, now);
+        Context context = new Context(declaration.key(), targets, valkey, journal, clock);
+        UrgentFailovers urgent = new UrgentFailovers(context, declaration.paused(), ledger);
+        urgent.handOver(present.view());
         Observation observation =
                 new Observation(present.view(), PodlessServers.ask(valkey, targets, present.view(), ledger.endings()));
-        holdPrimaries(declaration, observation.reports(), targets, clock);
-        Ledger informed = SlotSurvey.ask(valkey, targets, observation.reports(), spec, ledger);
+        urgent.watch(observation);
+        Ledger informed = SlotSurvey.ask(valkey, targets, observation.reports(), spec, urgent.noted());
         Plan plan = planning.plan(declaration, resolution, observation, present.published(), informed, now);
         plan.events().forEach(journal::record);
         // Once a loss of data has been dealt with, nothing shows it any more. So it is published first. If that
@@ -177,50 +179,10 @@ public final class ReconcileLoop {
                 plan.ledger()
                         .withResults(
                                 Refusals.next(plan.ledger().refusals(), results.byKey(), done),
-                                farewells.pending(results.pending(plan.ledger().pending(), done), done),
+                                results.pending(plan.ledger().pending(), done),
                                 results.directives(plan.ledger().directives())),
                 results.requeue(plan.requeueAfter()),
                 false);
-    }
-
-    /** Lets primaries hand over that are about to end, before anything else. */
-    private Results farewells(
-            KubernetesPort.Present present,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
-            Ledger ledger,
-            Instant now) {
-        SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
-        List<ValkeyAction> failovers = present.declaration().paused()
-                ? List.of()
-                : Farewell.failovers(valkey, present.view(), targets, ledger.pending(), now);
-        if (!failovers.isEmpty()) {
-            collect(present.declaration().key(), failovers, valkey.execute(targets, failovers), results);
-        }
-        return new Results(results);
-    }
-
-    /** Makes sure that the end of a primary is noticed at once, and its shard saved. */
-    private void holdPrimaries(
-            ClusterDeclaration declaration,
-            SortedMap<NodeName, NodeReport> reports,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
-            InstantSource clock) {
-        if (declaration.paused()) {
-            letGo(declaration.key());
-            return;
-        }
-        Standing standing = Standing.of(reports);
-        SortedSet<NodeName> held = standing.replaceable();
-        valkey.hold(
-                declaration.key(),
-                targets.values().stream()
-                        .filter(target -> held.contains(target.name()))
-                        .toList(),
-                primary -> new Rescue(declaration.key(), primary, standing, targets, valkey, journal, clock));
-    }
-
-    private void letGo(ClusterKey key) {
-        valkey.hold(key, List.of(), _ -> Optional::empty);
     }
 
     /** Publishes the status. Returns true if it is known to be in force. */
@@ -409,11 +371,11 @@ public final class ReconcileLoop {
                 when answer(action, outcome)
                         .filter(answer -> answer.verdict() == DirectivesAnswer.Verdict.AT_START_ONLY)
                         .isPresent() ->
-                    journal.record(entry(
+                    journal.record(ActionJournal.of(
                             Journal.Level.INFO,
+                            key,
                             "operator.controller",
                             "directives are taken at start only, replacing nodes",
-                            key,
                             "reason",
                             reason));
                 case ActionResult.Rejected(String reason) -> warn(key, action, reason);
@@ -434,21 +396,7 @@ public final class ReconcileLoop {
     private void warn(ClusterKey key, List<String> subject, String action, String error) {
         List<String> fields = new ArrayList<>(subject);
         fields.addAll(List.of("action", action, "error", error));
-        journal.record(entry(
-                Journal.Level.WARN,
-                "operator.controller",
-                "reconcile error, requeuing",
-                key,
-                fields.toArray(String[]::new)));
-    }
-
-    private static Journal.Entry entry(
-            Journal.Level level, String target, String message, ClusterKey key, String... fields) {
-        SequencedMap<String, Object> named = new LinkedHashMap<>();
-        named.put("cluster_name", key.name());
-        for (int i = 0; i < fields.length; i += 2) {
-            named.put(fields[i], fields[i + 1]);
-        }
-        return new Journal.Entry(level, target, message, named);
+        journal.record(ActionJournal.of(
+                Journal.Level.WARN, key, "operator.controller", "reconcile error, requeuing", fields.toArray()));
     }
 }

@@ -1,34 +1,31 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
-import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.Journal;
-import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.rescue.Evidence;
 import com.gomomento.valkey.operator.core.rescue.Judge;
-import com.gomomento.valkey.operator.core.rescue.Standing;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
 import com.gomomento.valkey.operator.core.rescue.Verdict;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
- * Lets a replica take over as soon as its primary's process has ended. It runs beside the steps of the loop, because a step may wait
- * for Kubernetes or for a server that says nothing. That is safe, as it is with two operators: whatever it orders is checked again at
- * the replica.
+ * Gathers the evidence of one primary's end, and promotes the replica that {@link Judge} names. It may run beside the steps of the
+ * loop, because a step may wait for Kubernetes or for a silent server. That is as safe as a second operator: each order is checked
+ * again at the replica.
  */
-final class Rescue implements ValkeyPort.HangUp {
-
+final class Rescue implements FailoverPort.HangUp {
     /** The first looks follow each other this fast. The kernel closes the sockets of a dead process within some milliseconds. */
     private static final Duration SOON = Duration.ofMillis(2);
 
@@ -41,90 +38,110 @@ final class Rescue implements ValkeyPort.HangUp {
     /** After this time, Kubernetes knows more, and the loop goes on alone. */
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
-    private final ClusterKey cluster;
-    private final NodeName primary;
-    private final Standing standing;
-    private final SortedMap<NodeName, Target> targets;
-    private final ValkeyPort valkey;
-    private final Journal journal;
-    private final InstantSource clock;
-    private final Instant hungUpAt;
-    private Optional<Instant> orderedAt = Optional.empty();
+    private final Context context;
+    private final FailoverPort port;
+    private final Suspect primary;
+    private final Instant begunAt;
+    private Optional<Verdict.Promote> ordered = Optional.empty();
+    private Instant orderedAt = Instant.EPOCH;
 
-    Rescue(
-            ClusterKey cluster,
-            NodeName primary,
-            Standing standing,
-            SortedMap<NodeName, Target> targets,
-            ValkeyPort valkey,
-            Journal journal,
-            InstantSource clock) {
-        this.cluster = cluster;
+    Rescue(Context context, FailoverPort port, Suspect primary) {
+        this.context = context;
+        this.port = port;
         this.primary = primary;
-        this.standing = standing;
-        this.targets = targets;
-        this.valkey = valkey;
-        this.journal = journal;
-        this.clock = clock;
-        this.hungUpAt = clock.instant();
+        this.begunAt = context.now();
     }
 
     @Override
     public Optional<Duration> step() {
-        return switch (judge()) {
-            case Verdict.Leave _ -> Optional.empty();
+        Instant triedAt = context.now();
+        Listening ports =
+                port.listening(context.targets(Set.of(primary.name()))).getOrDefault(primary.name(), Listening.SILENT);
+        Evidence.Sign sign = new Evidence.HungUp(begunAt, triedAt, ports);
+        return switch (Judge.ofSign(sign).orElseGet(() -> judge(sign))) {
+            case Verdict.Leave(String why) -> {
+                context.tell(
+                        Journal.Level.DEBUG,
+                        ActionJournal.FAILOVER,
+                        "connection to primary ended, nothing more to do",
+                        "node",
+                        primary.name().value(),
+                        "reason",
+                        why);
+                yield Optional.empty();
+            }
             case Verdict.LookAgain _ -> again(SOON);
-            case Verdict.Promote(ValkeyAction.Failover failover) -> {
-                Instant now = clock.instant();
-                if (orderedAt.filter(at -> at.plus(PATIENCE).isAfter(now)).isEmpty()) {
-                    orderedAt = Optional.of(now);
-                    order(failover);
+            case Verdict.Promote promote -> {
+                if (isDue(promote)) {
+                    order(promote);
                 }
                 yield again(ELECTION);
             }
         };
     }
 
+    /**
+     * Acts once on the word of the primary's kubelet. If no vote is possible, the planner lets a replica take over.
+     *
+     * @return true if an election may have begun
+     */
+    boolean afterTermination(Instant at) {
+        if (judge(new Evidence.Terminated(at)) instanceof Verdict.Promote promote && promote.voted()) {
+            order(promote);
+            return true;
+        }
+        return false;
+    }
+
+    /** An election that has lost its voters is not waited for. */
+    private boolean isDue(Verdict.Promote promote) {
+        boolean votersGone =
+                !promote.voted() && ordered.equals(Optional.of(new Verdict.Promote(promote.failover(), true)));
+        return votersGone || !orderedAt.plus(PATIENCE).isAfter(context.now());
+    }
+
     /** Returns the pause before the next look. It grows with the time that has passed, so that a false alarm costs little. */
     private Optional<Duration> again(Duration least) {
-        Duration passed = Duration.between(hungUpAt, clock.instant());
+        Duration passed = Duration.between(begunAt, context.now());
         Duration pause = passed.dividedBy(4);
-        return passed.compareTo(LIMIT) < 0 ? Optional.of(pause.compareTo(least) > 0 ? pause : least) : Optional.empty();
+        return passed.abs().compareTo(LIMIT) < 0
+                ? Optional.of(pause.compareTo(least) > 0 ? pause : least)
+                : Optional.empty();
     }
 
-    private Verdict judge() {
-        SortedSet<NodeName> replicas = standing.followers(primary);
-        SortedSet<NodeName> doors = new TreeSet<>(standing.primaries().keySet());
-        doors.addAll(replicas);
-        Instant triedAt = clock.instant();
-        SortedMap<NodeName, Listening> ports = valkey.listening(targets(doors));
-        if (!ports.containsKey(primary)) {
-            return new Verdict.Leave("its ports can't be tried");
-        }
-        Optional<Verdict> early = Judge.ofPorts(ports.get(primary), Duration.between(hungUpAt, clock.instant()));
-        if (early.isPresent()) {
-            return early.get();
-        }
-        Instant askedAt = clock.instant();
-        SortedMap<NodeName, NodeReport> reports = valkey.observe(targets(replicas));
-        return Judge.of(
-                primary,
-                standing,
-                new Evidence(hungUpAt, triedAt, ports, askedAt, reports, valkey.callers(targets(replicas))),
-                clock.instant());
+    private Verdict judge(Evidence.Sign sign) {
+        Instant askedAt = context.now();
+        // A question to a server that has just ended can take a second. Its ports tell that at once.
+        SortedMap<NodeName, Listening> ports = new TreeMap<>(
+                port.listening(context.targets(primary.siblings().size() > 1 ? primary.siblings() : Set.of())));
+        ports.values().removeIf(listening -> !listening.refused());
+        SortedMap<NodeName, NodeReport> siblings = context.valkey()
+                .observe(context.targets(primary.siblings()).stream()
+                        .filter(sibling -> !ports.containsKey(sibling.name()))
+                        .toList());
+        ports.putAll(port.listening(context.targets(Judge.absent(primary, siblings))));
+        SortedMap<NodeName, Set<NodeId>> callers = port.callers(context.targets(Judge.witnesses(primary, siblings)));
+        return Judge.of(primary, new Evidence(sign, askedAt, siblings, callers, ports), context.now());
     }
 
-    private void order(ValkeyAction.Failover failover) {
-        ActionResult result = valkey.execute(targets, List.of(failover)).getFirst();
-        // Anything else shows at the next look, or the loop will deal with it.
+    private void order(Verdict.Promote promote) {
+        ordered = Optional.of(promote);
+        orderedAt = context.now();
+        ValkeyAction.Failover failover = promote.failover();
+        ActionResult result = promote.voted()
+                ? port.elect(context.target(failover.node()), failover)
+                : context.valkey().execute(context.targets(), List.of(failover)).getFirst();
+        // Any other result shows at the next look.
         if (result instanceof ActionResult.Applied) {
-            ActionJournal.entry(cluster, failover).ifPresent(journal::record);
+            context.journal()
+                    .record(
+                            promote.voted()
+                                    ? ActionJournal.ofFailover(
+                                            context.key(),
+                                            failover,
+                                            "primary has ended, issued FAILOVER FORCE on replica")
+                                    : ActionJournal.entry(context.key(), failover)
+                                            .orElseThrow());
         }
-    }
-
-    private List<Target> targets(SortedSet<NodeName> names) {
-        return targets.values().stream()
-                .filter(target -> names.contains(target.name()))
-                .toList();
     }
 }

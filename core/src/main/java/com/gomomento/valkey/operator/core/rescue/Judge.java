@@ -5,20 +5,21 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
-import com.gomomento.valkey.operator.core.rescue.Verdict.Leave;
-import com.gomomento.valkey.operator.core.rescue.Verdict.LookAgain;
-import com.gomomento.valkey.operator.core.rescue.Verdict.Promote;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Judges whether a primary's process has ended, and which replica takes its place.
@@ -26,116 +27,199 @@ import java.util.Set;
  * <p>A forced failover against a primary that lives loses writes. So it takes all of these signs, in this order:
  *
  * <ol>
- *   <li>The primary ended an idle connection.
- *   <li>Both its ports refuse.
- *   <li>Each replica has lost its link, so it has also read everything that the primary sent. None of them has a bus connection from
- *       the primary any more. A firewall that refuses for the primary does not end those.
+ *   <li>The primary ended an idle connection, and both its ports refuse. Or its kubelet saw it end.
+ *   <li>Each replica has lost its link, so it has also read everything that the primary sent.
+ *   <li>Neither the replicas nor two other primaries have a bus connection from it. A firewall that refuses for the primary does not
+ *       end those.
  * </ol>
  *
- * <p>If most primaries live, they vote. Only if that many are proven dead does the replica take over without them.
+ * <p>If most primaries live, they vote. The replica takes over without a vote only if too many of them have ended.
  */
 public final class Judge {
-
-    /** Older answers of ports don't count. The operator may have been stopped in between. */
+    /** Older answers don't count. The operator may have been stopped in between. */
     private static final Duration FRESH = Duration.ofMillis(500);
 
     /** The kernel closes the connections of a dead process one after the other, its ports perhaps last. */
-    private static final Duration CLOSING = Duration.ofMillis(50);
+    private static final Duration CLOSING = Duration.ofMillis(200);
 
     /** A replica whose link was down for this much longer than its primary is left to Valkey's own election. */
     private static final long ROUNDING_SECONDS = 1;
 
-    private static final Listening SILENT = new Listening(Listening.Port.SILENT, Listening.Port.SILENT);
+    /** Two elections at once take votes from each other. So one waits this long for that of a primary with a smaller id. */
+    private static final Duration TURN = Duration.ofMillis(100);
+
+    private static final int OTHER_WITNESSES = 2;
 
     private Judge() {}
 
     /**
-     * Judges what the ports of a primary say some time after it ended a connection.
+     * Judges the first sign alone.
      *
-     * @return what to do without asking the replicas; empty if both ports refuse
+     * @return what to do without asking other members; empty if they have to be asked
      */
-    public static Optional<Verdict> ofPorts(Listening primary, Duration passed) {
-        if (primary.open()) {
-            return Optional.of(
-                    passed.compareTo(CLOSING) < 0
-                            ? new LookAgain("a port is still open")
-                            : new Leave("it lives, and has only ended this connection"));
+    public static Optional<Verdict> ofSign(Evidence.Sign sign) {
+        if (!(sign instanceof Evidence.HungUp(Instant at, Instant triedAt, Listening ports)) || ports.refused()) {
+            return Optional.empty();
         }
-        return primary.refused()
-                ? Optional.empty()
-                : Optional.of(new Leave("its ports say nothing, so only Kubernetes can tell whether it has ended"));
+        if (!ports.open()) {
+            return Optional.of(
+                    new Verdict.Leave("its ports say nothing, so only its kubelet can tell whether it has ended"));
+        }
+        return Optional.of(
+                at.plus(CLOSING).isAfter(triedAt)
+                        ? new Verdict.LookAgain("a port is still open")
+                        : new Verdict.Leave("it lives, and has only ended this connection"));
+    }
+
+    /** Returns the members to ask for their bus connections: the primary's replicas, and two primaries that these reach. */
+    public static Set<NodeName> witnesses(Suspect primary, SortedMap<NodeName, NodeReport> siblings) {
+        Set<NodeName> witnesses = new TreeSet<>(replicas(primary, siblings).keySet());
+        otherVoters(primary, siblings, Judge::isReached).limit(OTHER_WITNESSES).forEach(witnesses::add);
+        return witnesses;
+    }
+
+    /** Returns the members that may have ended too: siblings that don't answer, and primaries that the replicas have lost. */
+    public static Set<NodeName> absent(Suspect primary, SortedMap<NodeName, NodeReport> siblings) {
+        Set<NodeName> absent = new TreeSet<>(primary.siblings());
+        absent.removeIf(name -> siblings.get(name) instanceof Reachable);
+        otherVoters(primary, siblings, line -> !isReached(line) && line.health() != Health.FAILED)
+                .forEach(absent::add);
+        return absent;
     }
 
     /** Judges all signs of the end of {@code primary}. */
-    public static Verdict of(NodeName primary, Standing standing, Evidence evidence, Instant now) {
-        NodeId id = Objects.requireNonNull(standing.primaries().get(primary), "not a primary");
-        Listening ports = evidence.ports().getOrDefault(primary, SILENT);
-        Optional<Verdict> early = ofPorts(ports, Duration.between(evidence.hungUpAt(), now));
-        if (early.isPresent()) {
-            return early.get();
-        }
-        boolean inOrder = !evidence.triedAt().isBefore(evidence.hungUpAt())
-                && !evidence.askedAt().isBefore(evidence.triedAt());
-        if (!inOrder || evidence.triedAt().plus(FRESH).isBefore(now)) {
-            return new LookAgain("the evidence is old");
-        }
-        List<Map.Entry<NodeName, Reachable>> heirs = new ArrayList<>();
-        for (NodeName name : standing.followers(primary)) {
-            if (!(evidence.replicas().get(name) instanceof Reachable replica)) {
-                if (evidence.ports().getOrDefault(name, SILENT).refused()) {
-                    continue;
-                }
-                return new LookAgain("replica " + name + " does not answer and may have more data");
-            }
-            if (replica.role() == Role.PRIMARY) {
-                return new Leave(name + " leads already");
-            }
-            if (!replica.self().primary().equals(Optional.of(id))) {
-                continue;
-            }
-            ReplicaLink link = replica.replication().orElseThrow();
-            if (link.up()) {
-                return new LookAgain("replica " + name + " has not lost its link yet");
-            }
-            if (evidence.callers().getOrDefault(name, Set.of(id)).contains(id)) {
-                return new LookAgain("replica " + name + " still has a bus connection from it");
-            }
-            if (link.copied()) {
-                heirs.add(Map.entry(name, replica));
-            }
-        }
-        return heirs.stream()
-                .max(Heir.BY_DATA)
-                .map(heir -> promote(heir, id, standing, evidence, now))
-                .orElse(new Leave("no replica has its data"));
+    public static Verdict of(Suspect primary, Evidence evidence, Instant now) {
+        return ofSign(evidence.sign())
+                .or(() -> isFresh(evidence, now)
+                        ? Optional.empty()
+                        : Optional.of(new Verdict.LookAgain("the evidence is old")))
+                .or(() -> primary.siblings().stream()
+                        .flatMap(name -> objection(name, primary, evidence).stream())
+                        .findFirst())
+                .or(() -> evidence.callers().entrySet().stream()
+                        .filter(witness -> witness.getValue().contains(primary.id()))
+                        .findFirst()
+                        .map(witness ->
+                                new Verdict.LookAgain(witness.getKey() + " still has a bus connection from it")))
+                .or(() -> replicas(primary, evidence.siblings()).entrySet().stream()
+                        .filter(replica -> link(replica.getValue()).copied())
+                        .max(Heir.BY_DATA)
+                        .map(heir -> promote(heir.getKey(), heir.getValue(), primary, evidence, now)))
+                .orElse(new Verdict.Leave("no replica has its data"));
     }
 
-    private static Verdict promote(
-            Map.Entry<NodeName, Reachable> heir, NodeId primary, Standing standing, Evidence evidence, Instant now) {
-        NodeName name = heir.getKey();
-        Reachable replica = heir.getValue();
-        long seconds = Duration.between(evidence.hungUpAt(), now).toSeconds();
-        long down = replica.replication().orElseThrow().downSeconds().orElseThrow();
-        if (down > seconds + ROUNDING_SECONDS) {
-            return new Leave("replica " + name + " had lost its link " + down + " s ago");
+    private static boolean isFresh(Evidence evidence, Instant now) {
+        if (evidence.sign() instanceof Evidence.HungUp(Instant at, Instant triedAt, Listening _)) {
+            return !triedAt.isBefore(at)
+                    && !evidence.askedAt().isBefore(triedAt)
+                    && !triedAt.plus(FRESH).isBefore(now);
         }
-        int voters = 0;
-        int alive = 0;
-        int ended = 0;
-        for (MemberBelief line : replica.view().all()) {
-            if (line.role() == Role.PRIMARY && !line.slots().isEmpty()) {
-                voters++;
-                Listening ports = standing.primary(line.id())
-                        .map(voter -> evidence.ports().getOrDefault(voter, SILENT))
-                        .orElse(SILENT);
-                alive += ports.open() ? 1 : 0;
-                ended += ports.refused() ? 1 : 0;
+        return !evidence.askedAt().plus(FRESH).isBefore(now);
+    }
+
+    /** Returns what speaks against a promotion in the answer of one sibling. */
+    private static Optional<Verdict> objection(NodeName name, Suspect primary, Evidence evidence) {
+        if (!(evidence.siblings().get(name) instanceof Reachable sibling)) {
+            return refuses(name, evidence)
+                    ? Optional.empty()
+                    : Optional.of(new Verdict.LookAgain(name + " does not answer and may have more data"));
+        }
+        if (!sibling.self().slots().isEmpty()) {
+            return Optional.of(new Verdict.Leave(name + " leads already"));
+        }
+        if (!follows(sibling, primary)) {
+            return Optional.empty();
+        }
+        if (link(sibling).up() || link(sibling).syncing()) {
+            return Optional.of(new Verdict.LookAgain(name + " has not lost its link yet"));
+        }
+        return evidence.callers().containsKey(name)
+                ? Optional.empty()
+                : Optional.of(new Verdict.LookAgain(name + " has not told its bus connections"));
+    }
+
+    private static Verdict promote(NodeName name, Reachable heir, Suspect primary, Evidence evidence, Instant now) {
+        long down = link(heir).downSeconds().orElseThrow();
+        if (down > Duration.between(evidence.sign().at(), now).toSeconds() + ROUNDING_SECONDS) {
+            return new Verdict.Leave(name + " had lost its link " + down + " s ago");
+        }
+        List<MemberBelief> voters = voters(heir).toList();
+        if (voters.stream().noneMatch(line -> line.id().equals(primary.id()))) {
+            return new Verdict.Leave("it has no slots any more");
+        }
+        if (knowsUnaskedReplica(heir, primary, evidence)) {
+            return new Verdict.LookAgain("a replica that was not asked may have more data");
+        }
+        int majority = voters.size() / 2 + 1;
+        List<MemberBelief> others =
+                voters.stream().filter(line -> !line.id().equals(primary.id())).toList();
+        long reached = others.stream().filter(Judge::isReached).count();
+        List<NodeId> ended = others.stream()
+                .filter(line -> !isReached(line) && nameOf(line, primary).anyMatch(voter -> refuses(voter, evidence)))
+                .map(MemberBelief::id)
+                .toList();
+        if (reached < majority && others.size() - ended.size() >= majority) {
+            return new Verdict.LookAgain("it is unclear whether enough primaries are left to vote");
+        }
+        boolean second = ended.stream().anyMatch(other -> other.compareTo(primary.id()) < 0);
+        if (reached >= majority && second && evidence.sign().at().plus(TURN).isAfter(now)) {
+            return new Verdict.LookAgain("another shard elects first");
+        }
+        return new Verdict.Promote(
+                new Failover(name, heir.id(), primary.id(), Failover.Mode.TAKEOVER), reached >= majority);
+    }
+
+    private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary, Evidence evidence) {
+        return heir.view().all().stream()
+                .filter(line -> line.primary().equals(Optional.of(primary.id())) && isReached(line))
+                .anyMatch(line -> evidence.siblings().values().stream()
+                        .noneMatch(report ->
+                                report instanceof Reachable asked && asked.id().equals(line.id())));
+    }
+
+    private static SortedMap<NodeName, Reachable> replicas(Suspect primary, SortedMap<NodeName, NodeReport> siblings) {
+        SortedMap<NodeName, Reachable> replicas = new TreeMap<>();
+        siblings.forEach((name, report) -> {
+            if (report instanceof Reachable sibling && follows(sibling, primary)) {
+                replicas.put(name, sibling);
             }
-        }
-        int majority = voters / 2 + 1;
-        if (alive < majority && voters - ended >= majority) {
-            return new LookAgain("it is unclear whether enough primaries are left to vote");
-        }
-        return new Promote(new Failover(name, replica.id(), primary, Failover.Mode.TAKEOVER, alive >= majority));
+        });
+        return replicas;
+    }
+
+    private static Stream<NodeName> otherVoters(
+            Suspect primary, SortedMap<NodeName, NodeReport> siblings, Predicate<MemberBelief> which) {
+        return replicas(primary, siblings).values().stream()
+                .flatMap(Judge::voters)
+                .filter(line -> !line.id().equals(primary.id()) && which.test(line))
+                .flatMap(line -> nameOf(line, primary))
+                .distinct();
+    }
+
+    private static Stream<MemberBelief> voters(Reachable replica) {
+        return replica.view().all().stream()
+                .filter(line -> line.role() == Role.PRIMARY && !line.slots().isEmpty());
+    }
+
+    private static Stream<NodeName> nameOf(MemberBelief line, Suspect primary) {
+        return Stream.ofNullable(primary.members().get(line.id()));
+    }
+
+    private static boolean isReached(MemberBelief line) {
+        return line.linkUp() && line.health() == Health.OK;
+    }
+
+    private static boolean refuses(NodeName member, Evidence evidence) {
+        return Optional.ofNullable(evidence.ports().get(member))
+                .filter(Listening::refused)
+                .isPresent();
+    }
+
+    private static boolean follows(Reachable server, Suspect primary) {
+        return server.replication().isPresent() && server.self().primary().equals(Optional.of(primary.id()));
+    }
+
+    private static ReplicaLink link(Reachable replica) {
+        return replica.replication().orElseThrow();
     }
 }

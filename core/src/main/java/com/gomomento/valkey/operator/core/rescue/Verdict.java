@@ -5,8 +5,12 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 /** What the evidence of a primary's end comes to. */
 public sealed interface Verdict {
 
-    /** The process has ended, and this replica takes over. */
-    record Promote(ValkeyAction.Failover failover) implements Verdict {}
+    /**
+     * The process has ended, and a replica takes over.
+     *
+     * @param voted whether enough primaries are left to elect it ({@code FORCE}). Otherwise it asks nobody ({@code TAKEOVER}).
+     */
+    record Promote(ValkeyAction.Failover failover, boolean voted) implements Verdict {}
 
     /** Something is missing that may show within milliseconds. {@code awaited} says what, as a clause. */
     record LookAgain(String awaited) implements Verdict {}

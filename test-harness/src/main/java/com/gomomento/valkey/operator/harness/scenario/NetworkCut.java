@@ -56,6 +56,16 @@ public final class NetworkCut implements AutoCloseable {
             return new Traffic("tcp dport " + BUS_PORT + " drop; tcp sport " + BUS_PORT + " drop");
         }
 
+        /** New connections of this pod, which are refused as some network policies do it. */
+        public static Traffic refusing(Pod other) {
+            return new Traffic("ip SIDE " + address(other) + " tcp flags == syn reject with tcp reset");
+        }
+
+        /** Those that this pod sends to the cluster bus. */
+        public static Traffic toTheBusFrom(Pod other) {
+            return new Traffic("ip SIDE " + address(other) + " tcp dport " + BUS_PORT + " drop");
+        }
+
         private static String address(Pod pod) {
             return pod.getStatus().getPodIP();
         }

@@ -100,7 +100,7 @@ class LostPodIT {
                 .as("a pod for each that was lost")
                 .hasSize(6 + 4);
         assertThat(scenario.operatorLines())
-                .anyMatch(line -> line.says("primary unhealthy but replicas exist, waiting for auto-failover"));
+                .anyMatch(line -> line.says("primary has ended, issued FAILOVER FORCE on replica"));
         checks.calm(Duration.ofSeconds(10));
     }
 

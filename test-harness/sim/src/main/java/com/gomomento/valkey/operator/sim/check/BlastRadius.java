@@ -94,8 +94,7 @@ public final class BlastRadius extends Invariant {
 
     @Override
     public void beforeCommand(ValkeyAction action, Server server) {
-        if (action instanceof ValkeyAction.Failover failover
-                && failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER) {
+        if (action instanceof ValkeyAction.Failover failover && truth().isVoluntary(failover)) {
             truth().roster()
                     .find(server.id())
                     .ifPresent(process -> disrupt(process, Optional.of(failover), "lets " + process + " take over"));

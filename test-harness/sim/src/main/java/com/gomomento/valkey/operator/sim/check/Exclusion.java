@@ -48,8 +48,7 @@ public final class Exclusion extends Invariant {
         if (!alone) {
             return;
         }
-        if (action instanceof ValkeyAction.Failover failover
-                && failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER) {
+        if (action instanceof ValkeyAction.Failover failover && truth().isVoluntary(failover)) {
             truth().roster()
                     .find(failover.primary())
                     .ifPresent(primary -> check(

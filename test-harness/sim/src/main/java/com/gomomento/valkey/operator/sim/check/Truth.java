@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -69,6 +70,16 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
                         Kind.NODE, process.pod().namespace(), process.pod().name()))
                 .isPresent();
         return podExists(process) || (recorded && !machines.deletedUnseen(process.podUid()));
+    }
+
+    /** True if an operator chooses to disturb a primary. One whose pod is being deleted ends whatever the operator does. */
+    public boolean isVoluntary(ValkeyAction.Failover failover) {
+        return failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER
+                && roster.find(failover.primary())
+                        .flatMap(primary -> api.get(primary.pod()))
+                        .flatMap(Stored::deadline)
+                        .filter(deadline -> deadline.plusSeconds(2).isAfter(timeline.now()))
+                        .isEmpty();
     }
 
     /** True if the pod of a process exists and is not Terminating. */

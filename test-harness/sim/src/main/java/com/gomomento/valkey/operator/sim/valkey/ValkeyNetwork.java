@@ -35,6 +35,7 @@ public final class ValkeyNetwork {
     private final Timeline timeline;
     private final Dice dice;
     private final Gossip gossip = new Gossip(this);
+    private final Ports ports = new Ports(this);
     private final BeliefPool beliefs = new BeliefPool();
     private final Map<String, Server> byIp = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new HashMap<>();
@@ -81,6 +82,11 @@ public final class ValkeyNetwork {
         return bytesPerKey;
     }
 
+    /** Returns what the kernels say at the addresses of servers. */
+    public Ports ports() {
+        return ports;
+    }
+
     /** Returns the process at an address. */
     public Optional<Server> at(String ip) {
         return Optional.ofNullable(byIp.get(ip));
@@ -105,6 +111,11 @@ public final class ValkeyNetwork {
                 other.replication().disconnect();
             }
         }
+    }
+
+    /** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
+    public void dropReplicas(Server primary) {
+        replicasOf(primary).forEach(replica -> replica.replication().disconnect());
     }
 
     /** Freezes a process ({@code SIGSTOP}). It keeps its connections, but says nothing. */

@@ -18,12 +18,14 @@ final class CommandRunner {
     private final ValkeyNetwork network;
     private final CommandListener listener;
     private final BooleanSupplier goesOn;
+    private final Server.Failover takeover;
 
     /**
      * {@code goesOn} lets the time of one round trip pass. It returns false if a call of several round trips is cut off
-     * there.
+     * there. {@code takeover} is how a replica takes the place of a dead primary.
      */
-    CommandRunner(ValkeyNetwork network, CommandListener listener, BooleanSupplier goesOn) {
+    CommandRunner(ValkeyNetwork network, CommandListener listener, BooleanSupplier goesOn, Server.Failover takeover) {
+        this.takeover = takeover;
         this.network = network;
         this.listener = listener;
         this.goesOn = goesOn;
@@ -120,10 +122,10 @@ final class CommandRunner {
         return reply.text().contains("Unknown node") ? new ActionResult.AlreadyDone() : result(reply);
     }
 
-    private static Server.Failover mode(ValkeyAction.Failover.Mode mode) {
+    private Server.Failover mode(ValkeyAction.Failover.Mode mode) {
         return switch (mode) {
             case GRACEFUL, SPREAD -> Server.Failover.GRACEFUL;
-            case TAKEOVER -> Server.Failover.TAKEOVER;
+            case TAKEOVER -> takeover;
         };
     }
 

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizes.Pace;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.valkey.Ports;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ final class Faults {
                 deleteOne(dice, List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.DISRUPTION_BUDGET));
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
             case BY_HAND -> byHand(dice);
+            case FALSE_ALARM -> falseAlarm(dice);
             case WISH_ANNOTATION,
                     WISH_PAUSE,
                     WISH_INVALID,
@@ -234,6 +236,26 @@ final class Faults {
                 takeOver(replica);
             }
         });
+    }
+
+    private void falseAlarm(Dice dice) {
+        List<Server> primaries = world.network().running().stream()
+                .filter(server -> !server.serves().isEmpty())
+                .toList();
+        if (primaries.isEmpty()) {
+            return;
+        }
+        Server primary = dice.pick(primaries);
+        tell("FALSE_ALARM about " + primary);
+        Ports ports = world.network().ports();
+        if (dice.chance(700)) {
+            ports.reject(primary.ip(), true);
+            lasting(dice, 100, 5_000, () -> ports.reject(primary.ip(), false));
+        }
+        if (dice.chance(700)) {
+            world.network().dropReplicas(primary);
+        }
+        ports.hangUp(primary.ip());
     }
 
     private void takeOver(Roster.Instance replica) {

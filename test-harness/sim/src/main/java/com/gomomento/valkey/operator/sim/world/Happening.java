@@ -92,7 +92,9 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** Machines can't give pods more memory for a while. */
         RESIZES_REFUSED,
         /** The user asks for servers with another size. */
-        WISH_MEMORY
+        WISH_MEMORY,
+        /** A primary lives but shows signs of death: its connections end, a firewall refuses for it, or its replicas lose it. */
+        FALSE_ALARM
     }
 
     @Override

@@ -7,7 +7,9 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -16,6 +18,7 @@ import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,7 +41,9 @@ final class SimValkeyPort implements ValkeyPort {
     private final Life life;
     private final CommandWeather weather;
     private final Program.Guard guard;
-    private final CommandRunner runner;
+    private final CommandRunner commands;
+    private final CommandRunner elections;
+    private final SimFailoverPort failovers;
 
     SimValkeyPort(
             ValkeyNetwork network,
@@ -54,7 +59,24 @@ final class SimValkeyPort implements ValkeyPort {
         this.life = life;
         this.weather = weather;
         this.guard = guard;
-        this.runner = new CommandRunner(network, listener, this::exchange);
+        this.commands = new CommandRunner(network, listener, this::exchange, Server.Failover.TAKEOVER);
+        this.elections = new CommandRunner(network, listener, this::exchange, Server.Failover.FORCE);
+        this.failovers = new SimFailoverPort(this, network, timeline, life, weather);
+    }
+
+    @Override
+    public Optional<FailoverPort> failovers() {
+        return Optional.of(failovers);
+    }
+
+    ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
+        return run(new TreeMap<>(Map.of(replica.name(), replica)), takeover, elections);
+    }
+
+    /** Returns the server at a target's address, if it answers this operator now. */
+    Optional<Server> reach(Target target) {
+        return network.at(target.ip())
+                .filter(server -> weather.reaches(target.ip()) && server.answers() && server.admits(target.password()));
     }
 
     @Override
@@ -123,12 +145,12 @@ final class SimValkeyPort implements ValkeyPort {
         }
         SortedMap<Integer, ActionResult> results = new TreeMap<>();
         for (int i : order) {
-            results.put(i, run(targets, actions.get(i)));
+            results.put(i, run(targets, actions.get(i), commands));
         }
         return List.copyOf(results.values());
     }
 
-    private ActionResult run(SortedMap<NodeName, Target> targets, ValkeyAction action) {
+    private ActionResult run(SortedMap<NodeName, Target> targets, ValkeyAction action, CommandRunner runner) {
         Target target = targets.get(action.node());
         if (target == null) {
             return new ActionResult.Rejected("no address of " + action.node() + " is known");
@@ -158,11 +180,15 @@ final class SimValkeyPort implements ValkeyPort {
             }
         }
         pass(weather.latencyMillis(dice));
-        return command(target, action, now, peers);
+        return command(runner, target, action, now, peers);
     }
 
     private ActionResult command(
-            Target target, ValkeyAction action, NodeReport.Reachable now, List<ValkeyAction.Peer> peers) {
+            CommandRunner runner,
+            Target target,
+            ValkeyAction action,
+            NodeReport.Reachable now,
+            List<ValkeyAction.Peer> peers) {
         boolean lost = weather.loses(dice);
         boolean takesEffect = weather.reaches(target.ip()) && (!lost || dice.chance(500));
         ActionResult result =
@@ -197,7 +223,7 @@ final class SimValkeyPort implements ValkeyPort {
         return !weather.loses(dice);
     }
 
-    private void pass(long millis) {
+    void pass(long millis) {
         life.check();
         timeline.pass(Duration.ofMillis(millis));
         life.check();

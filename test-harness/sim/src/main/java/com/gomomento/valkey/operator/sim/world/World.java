@@ -243,10 +243,23 @@ final class World {
                 network.at(ip).ifPresent(server -> {
                     roster.find(server.id()).ifPresent(invariants::ending);
                     network.kill(server);
+                    closePorts(server);
                     trace.tell("kubelet", "process at " + ip + " has ended");
                 });
             }
         };
+    }
+
+    /** A dead machine closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
+    private void closePorts(Server server) {
+        boolean machineLives = roster.find(server.id())
+                .flatMap(process -> api.get(process.pod()))
+                .flatMap(pod -> pod.pod().state().machine())
+                .map(machines.up()::contains)
+                .orElse(true);
+        if (machineLives) {
+            network.ports().close(server.ip(), new Dice(timeline.nowMillis()).pick(List.of(0L, 5L, 300L, 1_000L)));
+        }
     }
 
     private Optional<PodView.Exit> startServer(String ip, Stored pod, String serverConfig) {

@@ -8,6 +8,8 @@ import sys
 
 KUBECTL = [os.path.join(os.environ["VALKEY_OPERATOR_IT_BIN_DIR"], "kubectl"),
            "--kubeconfig", os.environ["VALKEY_OPERATOR_IT_KUBECONFIG"]]
+REPOSITORY = os.environ["VALKEY_OPERATOR_IT_REPOSITORY"]
+DEV = [os.path.join(REPOSITORY, "dev"), "--name", os.environ["VALKEY_OPERATOR_IT_INSTANCE"]]
 CLONE_NEWNET = 0x40000000
 
 
@@ -28,13 +30,11 @@ def make_namespace(name):
     kubectl("apply", "-f", "-", stdin=f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n")
 
 
-def make_cluster(namespace, name, config, shards, replicas):
-    kubectl("apply", "-f", "-", stdin=f"""
-apiVersion: valkey.gomomento.com/v1alpha1
-kind: ValkeyCluster
-metadata: {{name: {name}, namespace: {namespace}}}
-spec: {{configRef: {config}, shards: {shards}, replicasPerShard: {replicas}}}
-""")
+def make_cluster(namespace, name, config, shards, replicas, **more):
+    kubectl("apply", "-f", "-", stdin=json.dumps({
+        "apiVersion": "valkey.gomomento.com/v1alpha1", "kind": "ValkeyCluster",
+        "metadata": {"name": name, "namespace": namespace},
+        "spec": {"configRef": config, "shards": shards, "replicasPerShard": replicas, **more}}))
 
 
 def processes(pod, program):
@@ -58,7 +58,7 @@ def rss(pid):
 
 def apply_samples():
     """The sample cluster, with the image and the config, both of the cluster's scope, that others can use, too."""
-    kubectl("apply", "-f", os.path.join(os.environ["VALKEY_OPERATOR_IT_REPOSITORY"], "deploy/samples/cluster-3x1.yaml"))
+    kubectl("apply", "-f", os.path.join(REPOSITORY, "deploy/samples/cluster-3x1.yaml"))
 
 
 def enter_network():
@@ -71,8 +71,8 @@ def enter_network():
 class Connection:
     """One connection to one server; an error of the server comes back as an exception's value."""
 
-    def __init__(self, ip):
-        self.socket = socket.create_connection((ip, 6379), timeout=1)
+    def __init__(self, ip, timeout=1):
+        self.socket = socket.create_connection((ip, 6379), timeout=timeout)
         self.reader = self.socket.makefile("rb")
 
     def send(self, *commands):

@@ -37,8 +37,7 @@ rules:
   - apiGroups: [valkey.gomomento.com]
     resources: [valkeyclusters/finalizers]
     verbs: [update]
-  # Objects that the operator creates for a cluster. It deletes only ValkeyNodes and Pods itself. Kubernetes deletes the
-  # others together with their cluster.
+  # Objects that the operator creates for a cluster. Kubernetes deletes them together with their cluster.
   - apiGroups: [valkey.gomomento.com]
     resources: [valkeynodes]
     verbs: [get, list, watch, create, delete]
@@ -52,6 +51,10 @@ rules:
   - apiGroups: [""]
     resources: [services, configmaps, secrets]
     verbs: [get, list, watch, create, patch]
+  # Replaces the immutable Secret with the internal users' passwords. Without it, everything but their rotation works.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch]

@@ -58,7 +58,7 @@ spec:
                   fieldPath: .tls
                   messageExpression: >-
                     has(oldSelf.tls)
-                    ? 'tls cannot be removed after the cluster was created; only its secretRef can be changed'
+                    ? 'tls cannot be removed after the cluster was created; only its secretRef can be changed, and what is asked of clients'
                     : 'tls cannot be added after the cluster was created; create a new cluster with tls'
                   message: tls cannot be added or removed after the cluster was created
                 - rule: self.shards * (1 + self.replicasPerShard) <= 500
@@ -114,7 +114,7 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
-                        description: SHA-256 of each valid password, as 64 hex digits. If the list is empty, nobody can log in as this user.
+                        description: SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user.
                         maxItems: 16
                         items:
                           type: string
@@ -124,6 +124,27 @@ spec:
                         x-kubernetes-validations:
                           - rule: self.all(hash, hash.matches('^[0-9a-fA-F]{64}$'))
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
+                      passwordSecretRefs:
+                        type: array
+                        description: Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their changes.
+                        maxItems: 8
+                        items:
+                          type: object
+                          required: [name]
+                          properties:
+                            name:
+                              type: string
+                              description: Name of the Secret.
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              description: Key of the password in the Secret. If it is not set, the key is password.
+                              minLength: 1
+                              maxLength: 253
+                      enabled:
+                        type: boolean
+                        description: Set it to false to shut the user out and close its connections, without removing it from the list.
                       permissions:
                         type: array
                         description: What the user may do. Each permission is independent of the others.
@@ -147,10 +168,10 @@ spec:
                                 properties:
                                   pattern:
                                     type: string
-                                    description: Pattern for key names, such as cache:*. Only visible ASCII is allowed, without a ')' at the end.
+                                    description: Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no ')' at the end.
                                     minLength: 1
                                     maxLength: 512
-                                    pattern: ^[!-~]*[!-(*-~]$
+                                    pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                                   access:
                                     type: string
                                     description: Whether the keys may be read, written or both.
@@ -164,19 +185,29 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 512
-                                pattern: ^[!-~]*[!-(*-~]$
+                                pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                 tls:
                   type: object
                   description: >-
                     Encrypts every connection and closes the plain port. It can only be set when the cluster is created; the
-                    Secret can be changed later. This version does not support it yet, and a cluster with it is Invalid.
+                    Secret can be changed later.
                   required: [secretRef]
+                  x-kubernetes-validations:
+                    - rule: '!has(self.certificateUsers) || !self.certificateUsers || (has(self.clientAuth) && self.clientAuth != ''none'')'
+                      message: certificateUsers is true, so clientAuth must be optional or required
                   properties:
                     secretRef:
                       type: string
                       description: Name of a Secret of type kubernetes.io/tls in the same namespace, with tls.crt, tls.key and ca.crt.
                       minLength: 1
                       maxLength: 253
+                    clientAuth:
+                      type: string
+                      description: Whether clients must show a certificate from a CA in ca.crt. If it is not set, none is asked for.
+                      enum: [none, optional, required]
+                    certificateUsers:
+                      type: boolean
+                      description: Logs a client in as the user that the common name of its certificate names. It needs Valkey 9.0 or newer.
                 placement:
                   type: object
                   description: The zones and machines that members may run on.

@@ -133,7 +133,7 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
-                        description: SHA-256 of each valid password, as 64 hex digits. If the list is empty, nobody can log in as this user.
+                        description: SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user.
                         maxItems: 16
                         items:
                           type: string
@@ -143,6 +143,27 @@ spec:
                         x-kubernetes-validations:
                           - rule: self.all(hash, hash.matches('^[0-9a-fA-F]{64}$'))
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
+                      passwordSecretRefs:
+                        type: array
+                        description: Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their changes.
+                        maxItems: 8
+                        items:
+                          type: object
+                          required: [name]
+                          properties:
+                            name:
+                              type: string
+                              description: Name of the Secret.
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              description: Key of the password in the Secret. If it is not set, the key is password.
+                              minLength: 1
+                              maxLength: 253
+                      enabled:
+                        type: boolean
+                        description: Set it to false to shut the user out and close its connections, without removing it from the list.
                       permissions:
                         type: array
                         description: What the user may do. Each permission is independent of the others.
@@ -166,10 +187,10 @@ spec:
                                 properties:
                                   pattern:
                                     type: string
-                                    description: Pattern for key names, such as cache:*. Only visible ASCII is allowed, without a ')' at the end.
+                                    description: Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no ')' at the end.
                                     minLength: 1
                                     maxLength: 512
-                                    pattern: ^[!-~]*[!-(*-~]$
+                                    pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                                   access:
                                     type: string
                                     description: Whether the keys may be read, written or both.
@@ -183,4 +204,4 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 512
-                                pattern: ^[!-~]*[!-(*-~]$
+                                pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$

@@ -1,8 +1,5 @@
 # A cluster with users, TLS and placement. It needs the objects in image.yaml, config.yaml and role.yaml. In its own
 # namespace, it also needs a Secret of type kubernetes.io/tls with tls.crt, tls.key and ca.crt.
-#
-# This version does not support TLS yet, and a cluster with spec.tls is Invalid. Delete spec.tls from this file to try the
-# rest. It can't be removed later, only before the cluster is created.
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyCluster
 metadata:
@@ -18,6 +15,7 @@ spec:
         # The output of: printf '%s' PASSWORD | sha256sum
         - 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
       permissions:
+        - roleRef: cluster-client
         - roleRef: writer
           keys:
             - pattern: "orders:*"

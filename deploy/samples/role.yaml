@@ -24,12 +24,61 @@ spec:
       access: allow
     - name: pubsub
       access: allow
+    - name: transaction
+      access: allow
     - name: connection
       access: allow
     - name: dangerous
       access: deny
   commands:
-    - name: config|get
-      access: allow
     - name: keys
       access: deny
+---
+# What every cluster client needs beside its data: to connect, and to find the node of a key.
+apiVersion: valkey.gomomento.com/v1alpha1
+kind: ValkeyRole
+metadata:
+  name: cluster-client
+spec:
+  categories:
+    - name: connection
+      access: allow
+    - name: dangerous
+      access: deny
+  commands:
+    - name: cluster|slots
+      access: allow
+    - name: cluster|shards
+      access: allow
+    - name: cluster|nodes
+      access: allow
+    - name: cluster|info
+      access: allow
+    - name: cluster|myid
+      access: allow
+    - name: cluster|keyslot
+      access: allow
+    - name: info
+      access: allow
+---
+# For an exporter of metrics. It reads no data. It must not get config|get, which shows the password of the replicas.
+apiVersion: valkey.gomomento.com/v1alpha1
+kind: ValkeyRole
+metadata:
+  name: exporter
+spec:
+  commands:
+    - name: ping
+      access: allow
+    - name: info
+      access: allow
+    - name: client|setname
+      access: allow
+    - name: cluster|info
+      access: allow
+    - name: latency|latest
+      access: allow
+    - name: latency|histogram
+      access: allow
+    - name: slowlog|len
+      access: allow

@@ -193,10 +193,14 @@ command_valkey_cli() {
 
 # tls_arguments NAMESPACE CLUSTER: what valkey-cli needs to talk to it and to believe its certificate, a word a line.
 tls_arguments() {
-    local secret authority=$STATE/run/$1-$2-ca.crt
-    secret=$(kube -n "$1" get valkeycluster "$2" -o jsonpath='{.spec.tls.secretRef}' 2>/dev/null) || true
+    local file files=$STATE/run/$1-$2 client_auth secret
+    read -r secret client_auth <<<"$(kube -n "$1" get valkeycluster "$2" \
+        -o jsonpath='{.spec.tls.secretRef} {.spec.tls.clientAuth}' 2>/dev/null)"
     [ "$secret" ] || return 0
-    [[ $secret != \{* ]] || secret=$(sed -n 's/.*"name":"\([^"]*\)".*/\1/p' <<<"$secret")
-    kube -n "$1" get secret "$secret" -o jsonpath='{.data.ca\.crt}' | base64 -d >"$authority"
-    printf -- '--tls\n--cacert\n%s\n' "$authority"
+    # The files that the pods have, because the user's Secret may be broken just when somebody needs to look.
+    for file in ca.crt tls.crt tls.key; do
+        (umask 077 && kube -n "$1" get secret "$2-tls-mounted" -o jsonpath="{.data.${file/./\\.}}" | base64 -d >"$files-$file")
+    done
+    printf '%s\n' --tls --cacert "$files-ca.crt"
+    [ "$client_auth" != required ] || printf '%s\n' --cert "$files-tls.crt" --key "$files-tls.key"
 }

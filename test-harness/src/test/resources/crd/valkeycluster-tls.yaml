@@ -9,7 +9,12 @@ accepted:
     spec: {tls: {secretRef: other-tls}}
   - before: {}
     spec: {shards: 3}
+  - before: {tls: {secretRef: orders-tls}}
+    spec: {tls: {secretRef: orders-tls, clientAuth: required, certificateUsers: true}}
 refused:
+  - spec: {tls: {secretRef: orders-tls, certificateUsers: true}}
+    field: spec.tls
+    because: certificateUsers is true, so clientAuth must be optional or required
   - before: {}
     spec: {tls: {secretRef: orders-tls}}
     field: spec.tls
@@ -17,7 +22,7 @@ refused:
   - before: {tls: {secretRef: orders-tls}}
     spec: {tls: null}
     field: spec.tls
-    because: tls cannot be removed after the cluster was created; only its secretRef can be changed
+    because: tls cannot be removed after the cluster was created; only its secretRef can be changed, and what is asked of clients
   - spec: {tls: {}}
     field: spec.tls.secretRef
     because: Required value

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
@@ -13,8 +12,6 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.OwnedWriter.Creation;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,13 +24,11 @@ import java.util.TreeMap;
 final class ActionExecutor {
 
     private static final String WHOLE = "";
-    private static final int PASSWORD_BYTES = 32;
 
     private final OwnedWriter writer;
     private final StatusWriter status;
     private final Mirror mirror;
     private final KnownCredentials known;
-    private final SecureRandom random = new SecureRandom();
 
     ActionExecutor(OwnedWriter writer, StatusWriter status, Mirror mirror, KnownCredentials known) {
         this.writer = writer;
@@ -145,7 +140,7 @@ final class ActionExecutor {
         Optional<Credentials> copy = Optional.of(mirror.secrets.read(reply.body()))
                 .filter(secret -> secret.ownedBy(owner.uid()))
                 .flatMap(secret -> secret.value().credentials());
-        return createCredentials(owner, copy.orElseGet(() -> new Credentials(password(), password())));
+        return createCredentials(owner, copy.orElseGet(() -> SecretWriter.randomCredentials(owner)));
     }
 
     /** Creates the Secret, or adds only the keys it lacks. Passwords in it stay, because running servers use them. */
@@ -235,11 +230,5 @@ final class ActionExecutor {
      */
     private static SortedMap<String, Object> guard(String uid) {
         return new TreeMap<>(Map.of("uid", uid));
-    }
-
-    private SecretText password() {
-        byte[] bytes = new byte[PASSWORD_BYTES];
-        random.nextBytes(bytes);
-        return SecretText.of(HexFormat.of().formatHex(bytes));
     }
 }

@@ -1,6 +1,9 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.SecretWrite;
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -9,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.File;
@@ -27,6 +31,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Connects the core to Kubernetes, with fabric8's client for the connection.
@@ -49,6 +54,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final Observer observer;
     private final ActionExecutor executor;
     private final StatusWriter status;
+    private final OwnedWriter writer;
+    private final ReferencedSecrets secrets;
     private final Duration patience;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
@@ -56,7 +63,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private Fabric8KubernetesPort(Config config, Journal journal, InstantSource clock, Pace pace) {
         this.api = new ApiServer(config, pace);
         this.patience = pace.call();
-        OwnedWriter writer = new OwnedWriter(api, mirror);
+        this.writer = new OwnedWriter(api, mirror);
+        this.secrets = new ReferencedSecrets(api, journal, clock, pace);
         KnownCredentials known = new KnownCredentials();
         this.watches = new Watches(api, mirror, writer, journal, clock, pace);
         this.observer = new Observer(mirror, new LateReferences(api, mirror), known);
@@ -106,6 +114,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
      * @param listener is called once for each cluster when all kinds have been listed, and then for each change
      */
     public void start(WakeListener listener) {
+        secrets.start(listener);
         watches.start(listener);
     }
 
@@ -156,7 +165,35 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public Snapshot observe(ClusterKey key) {
         Check.that(watches.synced(), "observed before everything was listed");
-        return observer.observe(key);
+        Snapshot snapshot = observer.observe(key);
+        if (!(snapshot instanceof Present present)) {
+            secrets.forget(key);
+            return snapshot;
+        }
+        return switch (secrets.addTo(present.catalog(), present.declaration())) {
+            case Decoded.Usable<Catalog>(Catalog catalog) ->
+                new Present(present.declaration(), catalog, present.view(), present.published());
+            case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
+        };
+    }
+
+    @Override
+    public boolean refresh(ClusterDeclaration cluster) {
+        ClusterKey key = cluster.key();
+        Catalog catalog = mirror.catalog();
+        return mirror.clusters.reread(api, ObjectName.of(key))
+                && References.of(cluster, catalog).stream()
+                        .allMatch(used -> mirror.of(LateReferences.kind(used.kind()))
+                                .reread(api, new ObjectName("", used.name())))
+                && secrets.reread(catalog, cluster)
+                && Stream.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key))
+                        .allMatch(own -> writer.fetch(ResourceKind.SECRET, own) instanceof Answer.Reply reply
+                                && (reply.successful() || reply.notFound()));
+    }
+
+    @Override
+    public ActionResult write(ClusterDeclaration owner, SecretWrite write) {
+        return new SecretWriter(writer, mirror).write(owner, write);
     }
 
     @Override
@@ -212,6 +249,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public void close() {
         watches.close();
+        secrets.close();
         threads.shutdownNow();
         api.close();
     }

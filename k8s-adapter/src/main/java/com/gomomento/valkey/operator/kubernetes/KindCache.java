@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The mirror of one kind: the latest known state of each object.
@@ -53,6 +57,8 @@ final class KindCache<T> {
 
     private final ResourceKind kind;
     private final Function<KubeObject, T> reader;
+    private final String path;
+    private final Optional<String> selector;
     private final TreeMap<ObjectName, Slot<T>> slots = new TreeMap<>();
     private final Map<String, TreeMap<ObjectName, Cached<T>>> byOwner = new HashMap<>();
     private final Map<String, Gone> gone = new HashMap<>();
@@ -63,8 +69,44 @@ final class KindCache<T> {
      * @param reader extracts what is kept of an object; it must accept every object
      */
     KindCache(ResourceKind kind, Function<KubeObject, T> reader) {
+        this(
+                kind,
+                reader,
+                kind.path(),
+                kind.labelSelector()
+                        .map(labels -> "labelSelector=" + URLEncoder.encode(labels, StandardCharsets.UTF_8)));
+    }
+
+    /** Creates an empty mirror of a single object, whatever its labels. */
+    KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only) {
+        this(kind, reader, kind.path(only.namespace()), Optional.of("fieldSelector=metadata.name%3D" + only.name()));
+    }
+
+    private KindCache(ResourceKind kind, Function<KubeObject, T> reader, String path, Optional<String> selector) {
         this.kind = kind;
         this.reader = reader;
+        this.path = path;
+        this.selector = selector;
+    }
+
+    /** The path that lists its objects, with these parameters. */
+    String path(String... parameters) {
+        String query = Stream.concat(Stream.of(parameters), selector.stream()).collect(Collectors.joining("&"));
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    /** Reads one object from the API server into the mirror. Returns false if the API server does not say how it is. */
+    boolean reread(ApiServer api, ObjectName name) {
+        Optional<String> known = get(name).map(Cached::uid);
+        if (!(api.get(kind.path(name)) instanceof Answer.Reply reply)) {
+            return false;
+        }
+        if (reply.successful()) {
+            seen(reply.body(), System.nanoTime());
+        } else if (reply.notFound()) {
+            known.ifPresent(uid -> knownGone(name, uid, System.nanoTime()));
+        }
+        return reply.successful() || reply.notFound();
     }
 
     ResourceKind kind() {

@@ -130,8 +130,7 @@ final class KindWatch<T> implements Runnable {
      */
     private String list() throws InterruptedException, WatchFailure {
         long asked = System.nanoTime();
-        String path = kind.path()
-                + kind.labelSelector().map(s -> "?labelSelector=" + encode(s)).orElse("");
+        String path = cache.path();
         List<Cached<T>> objects = new ArrayList<>();
         KubeObject rest;
         try (WatchStream answer = api.stream(path, pace.list())) {
@@ -200,9 +199,10 @@ final class KindWatch<T> implements Runnable {
     }
 
     private String watchPath(String version, long seconds) {
-        return kind.path() + "?watch=true&allowWatchBookmarks=true&timeoutSeconds=" + seconds
-                + "&resourceVersion=" + encode(version)
-                + kind.labelSelector().map(s -> "&labelSelector=" + encode(s)).orElse("");
+        return cache.path(
+                "watch=true&allowWatchBookmarks=true",
+                "timeoutSeconds=" + seconds,
+                "resourceVersion=" + encode(version));
     }
 
     /** Stores one event and returns the version to continue from. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the first passwords seen of each cluster's internal users. Running servers accept only these. If somebody
+ * Remembers the first passwords seen of each cluster's internal users, until a rotation. Running servers accept only these. If somebody
  * deletes the Secret, it must come back with the same passwords; otherwise the operator is locked out. A restart of the
  * operator clears this memory.
  */
@@ -20,8 +20,12 @@ final class KnownCredentials {
     void remember(ClusterKey cluster, String uid, Credentials credentials) {
         known.compute(
                 cluster,
-                (_, before) ->
-                        before != null && before.clusterUid().equals(uid) ? before : new Known(uid, credentials));
+                (_, before) -> before != null
+                                && before.clusterUid().equals(uid)
+                                && (credentials.rotation().isEmpty()
+                                        || before.credentials().rotation().equals(credentials.rotation()))
+                        ? before
+                        : new Known(uid, credentials));
     }
 
     void forget(ClusterKey cluster) {

@@ -16,6 +16,11 @@ final class Names {
     static final String OPERATOR_PASSWORD_KEY = "operator-password";
     static final String REPLICATION_PASSWORD_KEY = "replication-password";
 
+    static final String ROTATION_KEY = "rotation";
+
+    /** The keys of the earlier passwords in the Secret of a rotation begin with this. */
+    static final String PREVIOUS = "previous-";
+
     private static final String CREDENTIALS_SUFFIX = "-internal";
     private static final String ACCESS_SUFFIX = "-access";
 
@@ -40,6 +45,15 @@ final class Names {
 
     static ObjectName access(ClusterKey key) {
         return new ObjectName(key.namespace(), key.name() + ACCESS_SUFFIX);
+    }
+
+    static ObjectName rotation(ClusterKey key) {
+        return new ObjectName(key.namespace(), key.name() + "-internal-rotation");
+    }
+
+    /** Users tend to call their own Secret {@code {cluster}-tls}. */
+    static ObjectName certificates(ClusterKey key) {
+        return new ObjectName(key.namespace(), key.name() + "-tls-mounted");
     }
 
     /** The keys that the operator's Secret with this name must have. Empty for other Secrets. */

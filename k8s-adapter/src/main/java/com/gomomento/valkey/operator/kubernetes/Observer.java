@@ -75,7 +75,9 @@ final class Observer {
                     accessFile(mirror, declaration),
                     own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
                             .map(Readers.BudgetSeen::minAvailable)
-                            .orElse(OptionalInt.empty()));
+                            .orElse(OptionalInt.empty()),
+                    own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
+                    own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates));
             return switch (references.catalogFor(declaration)) {
                 case Decoded.Usable<Catalog>(Catalog catalog) -> new Present(declaration, catalog, view, seen.status());
                 case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -75,15 +76,31 @@ final class OwnedObjects {
                 ResourceKind.SECRET,
                 owner,
                 Names.credentials(owner.key()),
-                // Immutable, because running servers only accept the passwords they were started with.
+                // Immutable, because an edit would lock the operator out.
                 Map.of("type", "Opaque", "immutable", true, "data", credentialsData(credentials)));
     }
 
     /** The {@code data} of the Secret with the internal users' passwords. */
     static Map<String, String> credentialsData(Credentials credentials) {
-        return Map.of(
-                Names.OPERATOR_PASSWORD_KEY, base64(credentials.operator().reveal()),
+        SortedMap<String, String> data = new TreeMap<>();
+        data.put(Names.OPERATOR_PASSWORD_KEY, base64(credentials.operator().reveal()));
+        data.put(
                 Names.REPLICATION_PASSWORD_KEY, base64(credentials.replication().reveal()));
+        if (!credentials.rotation().isEmpty()) {
+            data.put(Names.ROTATION_KEY, base64(credentials.rotation()));
+        }
+        return data;
+    }
+
+    /** The Secret with both sets of passwords while they are rotated. */
+    static Map<String, Object> rotation(ClusterDeclaration owner, Rotation rotation) {
+        SortedMap<String, String> data = new TreeMap<>(credentialsData(rotation.next()));
+        credentialsData(rotation.previous()).forEach((key, value) -> data.put(Names.PREVIOUS + key, value));
+        return object(
+                ResourceKind.SECRET,
+                owner,
+                Names.rotation(owner.key()),
+                Map.of("type", "Opaque", "immutable", true, "data", data));
     }
 
     /**
@@ -191,7 +208,7 @@ final class OwnedObjects {
                         && port.number("port").equals(Optional.of((long) number)));
     }
 
-    private static String base64(String text) {
+    static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

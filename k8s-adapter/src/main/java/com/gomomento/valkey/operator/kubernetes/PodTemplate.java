@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -78,7 +79,20 @@ final class PodTemplate {
         spec.put("enableServiceLinks", false);
         spec.put("securityContext", podSecurity());
         spec.put("containers", List.of(container(member)));
-        spec.put("volumes", volumes(key));
+        spec.put(
+                "volumes",
+                withTls(
+                        member,
+                        volumes(key),
+                        Map.of(
+                                "name",
+                                "tls",
+                                "secret",
+                                Map.of(
+                                        "secretName",
+                                        Names.certificates(key).name(),
+                                        "defaultMode",
+                                        READABLE_BY_GROUP))));
         spec.put("topologySpreadConstraints", spread(key, member));
         if (!placement.zones().isEmpty()) {
             spec.put("affinity", zoneAffinity(placement.zones()));
@@ -112,19 +126,35 @@ final class PodTemplate {
                         Map.of("name", "bus", "containerPort", ServerConfig.BUS_PORT)));
         Resources resources = member.spec().server().resources();
         container.put("resources", resources(resources.cpu(), resources.memory()));
-        container.put(
-                "readinessProbe", Map.of("tcpSocket", Map.of("port", ServerConfig.CLIENT_PORT), "periodSeconds", 1));
+        // A server with TLS logs a warning for each client that leaves without a handshake, but not on its bus.
+        int probed = member.spec().endpoint().tls().isPresent() ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT;
+        container.put("readinessProbe", Map.of("tcpSocket", Map.of("port", probed), "periodSeconds", 1));
         // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
         container.put("securityContext", containerSecurity());
         container.put(
                 "volumeMounts",
-                List.of(
-                        Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
-                        Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
-                        Map.of("name", "directives", "mountPath", ServerConfig.DIRECTIVES_DIR, "readOnly", true),
-                        Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true)));
+                withTls(
+                        member,
+                        List.of(
+                                Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
+                                Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
+                                Map.of(
+                                        "name",
+                                        "directives",
+                                        "mountPath",
+                                        ServerConfig.DIRECTIVES_DIR,
+                                        "readOnly",
+                                        true),
+                                Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true)),
+                        Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true)));
         return container;
+    }
+
+    private static List<Map<String, Object>> withTls(
+            CreateMember member, List<Map<String, Object>> always, Map<String, Object> ofTls) {
+        return Stream.concat(always.stream(), member.spec().endpoint().tls().map(_ -> ofTls).stream())
+                .toList();
     }
 
     /**

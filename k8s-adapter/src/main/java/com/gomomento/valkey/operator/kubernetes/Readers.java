@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.access.MountedCertificates;
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -15,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 
 /** Extracts what the mirror keeps of each kind. Everything else is dropped, so that the mirror stays small. */
 final class Readers {
@@ -36,8 +39,15 @@ final class Readers {
      * access files and a copy of the passwords.
      *
      * @param missing the keys that the Secret should have but hasn't
+     * @param rotation what the {@code -internal-rotation} Secret has
+     * @param certificates what the {@code -tls-mounted} Secret has
      */
-    record SecretSeen(Optional<Credentials> credentials, Optional<AclFile> aclFile, List<String> missing) {}
+    record SecretSeen(
+            Optional<Credentials> credentials,
+            Optional<AclFile> aclFile,
+            List<String> missing,
+            Optional<Rotation> rotation,
+            Optional<MountedCertificates> certificates) {}
 
     /** The {@code valkey.conf} in the ConfigMap. */
     record ConfigMapSeen(Optional<String> serverConfig) {}
@@ -53,7 +63,17 @@ final class Readers {
 
     static ClusterSeen cluster(KubeObject object) {
         CustomObject resource = resource(object);
-        return new ClusterSeen(ResourceDecoder.cluster(resource), ResourceDecoder.clusterStatus(resource), resource);
+        Decoded<ClusterDeclaration> declaration = ResourceDecoder.cluster(resource);
+        if (declaration instanceof Decoded.Usable<ClusterDeclaration>(ClusterDeclaration read)) {
+            declaration = new Decoded.Usable<>(read.withSurroundings(
+                    object.metadata()
+                            .at("annotations")
+                            .text(ClusterDeclaration.ROTATE)
+                            .orElse("")
+                            .strip(),
+                    DnsDomain.OWN));
+        }
+        return new ClusterSeen(declaration, ResourceDecoder.clusterStatus(resource), resource);
     }
 
     static Decoded<NodeRecord> node(KubeObject object) {
@@ -78,16 +98,35 @@ final class Readers {
 
     static SecretSeen secret(KubeObject object) {
         KubeObject data = object.at("data");
-        Optional<Credentials> credentials = secretText(data, Names.OPERATOR_PASSWORD_KEY)
-                .flatMap(operator -> secretText(data, Names.REPLICATION_PASSWORD_KEY)
-                        .map(replication -> new Credentials(SecretText.of(operator), SecretText.of(replication))));
+        Optional<Credentials> credentials = credentials(data, "");
         Optional<AclFile> aclFile = secretText(data, Names.USERS_KEY)
                 .flatMap(users ->
                         secretText(data, Names.REPLICATION_KEY).map(replication -> new AclFile(users, replication)));
         List<String> missing = Names.keysOfSecret(object.objectName().name()).stream()
                 .filter(key -> secretText(data, key).isEmpty())
                 .toList();
-        return new SecretSeen(credentials, aclFile, missing);
+        return new SecretSeen(
+                credentials,
+                aclFile,
+                missing,
+                credentials(data, Names.PREVIOUS)
+                        .flatMap(previous -> credentials.map(next -> new Rotation(previous, next))),
+                MountedCertificates.of(wholeSecret(object).data()));
+    }
+
+    static Catalog.Secret wholeSecret(KubeObject object) {
+        SortedMap<String, String> data = object.texts("data");
+        data.replaceAll((_, encoded) -> new String(decode(encoded), StandardCharsets.ISO_8859_1));
+        return new Catalog.Secret(data);
+    }
+
+    private static Optional<Credentials> credentials(KubeObject data, String prefix) {
+        return secretText(data, prefix + Names.OPERATOR_PASSWORD_KEY)
+                .flatMap(operator -> secretText(data, prefix + Names.REPLICATION_PASSWORD_KEY)
+                        .map(replication -> new Credentials(
+                                SecretText.of(operator),
+                                SecretText.of(replication),
+                                secretText(data, prefix + Names.ROTATION_KEY).orElse(""))));
     }
 
     static ServiceSeen service(KubeObject object) {
@@ -103,13 +142,17 @@ final class Readers {
     }
 
     private static Optional<String> secretText(KubeObject data, String key) {
+        return data.text(key)
+                .map(encoded -> new String(decode(encoded), StandardCharsets.UTF_8))
+                .filter(text -> !text.isBlank());
+    }
+
+    private static byte[] decode(String base64) {
         try {
-            return data.text(key)
-                    .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
-                    .filter(text -> !text.isBlank());
+            return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
             // The API server accepts only base64 here. If this text isn't, the key counts as missing.
-            return Optional.empty();
+            return new byte[0];
         }
     }
 

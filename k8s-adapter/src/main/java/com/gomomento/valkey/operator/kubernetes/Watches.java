@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 final class Watches implements AutoCloseable {
 
     private static final String OBJECT_UPDATED = "object updated";
-    private static final String RELATED_UPDATED = "related object updated: ";
+    static final String RELATED_UPDATED = "related object updated: ";
 
     /** A single failed check is not logged. */
     private static final int FAILURES_UNTIL_LOGGED = 2;

@@ -10,13 +10,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** A connection to one server as the operator's own user. After its first failure it is closed for good. */
 final class AdminConnection implements AutoCloseable {
 
-    private final GlideLink link;
+    private final Link link;
     private final SecretText password;
     private final AtomicBoolean finished = new AtomicBoolean();
     private volatile boolean proven;
     private volatile long lastUse;
 
-    AdminConnection(GlideLink link, SecretText password, long nanoTime) {
+    AdminConnection(Link link, SecretText password, long nanoTime) {
         this.link = link;
         this.password = password;
         this.lastUse = nanoTime;

@@ -99,6 +99,10 @@ final class Connections implements AutoCloseable {
         takeTurn(knocks);
         Optional<Unreachable> refusal;
         try {
+            if (target.tls().isPresent()) {
+                return new AdminConnection(
+                        TlsLink.open(target, settings.observe()), target.password(), nanoClock.getAsLong());
+            }
             refusal = SocketProbe.knock(target, settings.knock());
         } finally {
             knocks.release();

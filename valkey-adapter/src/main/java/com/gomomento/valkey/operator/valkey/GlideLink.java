@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * <p>The connection is lazy. Otherwise creating the client would block one of GLIDE's few shared threads. A failure
  * would also leave a reconnect loop behind.
  */
-final class GlideLink implements AutoCloseable {
+final class GlideLink implements Link {
 
     /** GLIDE's limit for one attempt to connect. A knock has just shown that the server answers. */
     private static final int CONNECT_MILLIS = 1000;
@@ -97,14 +97,9 @@ final class GlideLink implements AutoCloseable {
         creation.thenAccept(GlideLink::closeQuietly);
     }
 
-    /**
-     * Sends all commands in one round trip.
-     *
-     * @param limit for the round trip. The call ends at most {@value #GRACE_MILLIS} ms later, even if GLIDE hangs
-     * @param charset of the commands and the replies
-     * @return one reply for each command
-     */
-    List<Reply> ask(List<List<String>> commands, Duration limit, Charset charset) throws NoAnswer {
+    /** Ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */
+    @Override
+    public List<Reply> ask(List<List<String>> commands, Duration limit, Charset charset) throws NoAnswer {
         Batch batch = new Batch(false).withBinaryOutput();
         commands.forEach(command -> batch.customCommand(command.stream()
                 .map(word -> GlideString.of(word.getBytes(charset)))

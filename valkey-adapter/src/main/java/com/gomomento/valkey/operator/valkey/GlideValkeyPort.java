@@ -10,6 +10,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.TlsPort;
+import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,6 +41,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private final FanOut fanOut;
     private final ActionExecutor executor;
     private final Lifelines lifelines;
+    private final Certificates certificates;
     private final Thread housekeeper;
 
     /** Creates a port with {@link Settings#DEFAULT} and the system clock. */
@@ -68,6 +71,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         this.connections = new Connections(settings, System::nanoTime);
         this.fanOut = new FanOut();
         this.executor = new ActionExecutor(connections, fanOut, settings);
+        this.certificates = new Certificates(connections, fanOut, settings);
         this.housekeeper = Thread.ofVirtual().name("valkey-housekeeper").start(this::keepHouse);
     }
 
@@ -170,6 +174,16 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     @Override
+    public Optional<UsersPort> users() {
+        return Optional.of(new AclUsers(connections, fanOut, settings));
+    }
+
+    @Override
+    public Optional<TlsPort> tls() {
+        return Optional.of(certificates);
+    }
+
+    @Override
     public Optional<FailoverPort> failovers() {
         return Optional.of(new Failovers(lifelines, connections, fanOut, executor));
     }
@@ -218,6 +232,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
             while (true) {
                 Thread.sleep(settings.idle().dividedBy(4));
                 connections.closeIdle();
+                certificates.forget();
             }
         } catch (InterruptedException e) {
             // close() interrupts this thread.

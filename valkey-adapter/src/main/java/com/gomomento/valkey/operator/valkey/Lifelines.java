@@ -5,9 +5,10 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * Idle connections to primaries, each on a virtual thread that waits for its end. A process that ends closes them at once, whatever
  * ended it.
  *
- * <p>These are plain sockets, because GLIDE connects anew without a word.
+ * <p>These are bare sockets, because GLIDE connects anew without a word.
  */
 final class Lifelines implements AutoCloseable {
 
@@ -32,6 +33,9 @@ final class Lifelines implements AutoCloseable {
     private static final Duration GOOD = Duration.ofSeconds(1);
 
     private static final int CONNECT_MILLIS = 1000;
+
+    /** Servers with the directive {@code timeout}, and some firewalls, end a connection that says nothing. */
+    private static final int PING_MILLIS = 20_000;
 
     private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
@@ -152,20 +156,33 @@ final class Lifelines implements AutoCloseable {
                     return false;
                 }
                 mine.connect(new InetSocketAddress(target.ip(), target.port()), CONNECT_MILLIS);
-                mine.setKeepAlive(true);
-                waitForEnd(mine);
+
+                mine.setSoTimeout(CONNECT_MILLIS);
+                Socket line = target.tls().isPresent()
+                        ? TlsSockets.secure(mine, target.tls().get())
+                        : mine;
+                mine.setSoTimeout(PING_MILLIS);
+                waitForEnd(line);
                 return true;
             } catch (IOException e) {
                 return false;
             }
         }
 
+        private static boolean isOpen(Socket mine) throws IOException {
+            try {
+                return mine.getInputStream().read() >= 0;
+            } catch (SocketTimeoutException e) {
+                mine.getOutputStream().write(Resp.encode(List.of(List.of("PING")), StandardCharsets.UTF_8));
+                return true;
+            }
+        }
+
         private void waitForEnd(Socket mine) {
             try {
                 // Logs in, so that administrators see whose connection this is.
-                mine.getOutputStream().write(SocketProbe.introduction(target));
-                InputStream answers = mine.getInputStream();
-                while (answers.read() >= 0) {
+                mine.getOutputStream().write(Resp.encode(SocketProbe.introduction(target), StandardCharsets.UTF_8));
+                while (isOpen(mine)) {
                     // Only the end matters.
                 }
             } catch (IOException e) {

@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -58,17 +59,23 @@ final class SocketProbe {
             return pong.startsWith("-LOADING")
                     ? Optional.of(new Unreachable(Reason.LOADING, words(pong, target)))
                     : Optional.empty();
-        } catch (SocketTimeoutException e) {
-            // The server accepted the connection but doesn't answer. Its kernel accepts connections even if the process
-            // hangs.
-            Reason reason = ignored ? Reason.HUNG : Reason.TIMEOUT;
-            return Optional.of(new Unreachable(reason, "no answer within " + limit.toMillis() + " ms"));
-        } catch (ConnectException e) {
-            return Optional.of(new Unreachable(
-                    isRefusal(e) ? Reason.REFUSED : Reason.OTHER, "connecting failed: " + e.getMessage()));
         } catch (IOException e) {
-            return Optional.of(new Unreachable(Reason.OTHER, "connecting failed: " + e.getMessage()));
+            return Optional.of(failure(e, ignored, limit));
         }
+    }
+
+    /**
+     * Says why connecting failed.
+     *
+     * @param accepted whether the server's kernel took the connection, which it does even if the process hangs
+     */
+    static Unreachable failure(IOException failure, boolean accepted, Duration limit) {
+        if (failure instanceof SocketTimeoutException) {
+            return new Unreachable(
+                    accepted ? Reason.HUNG : Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+        }
+        boolean refused = failure instanceof ConnectException refusal && isRefusal(refusal);
+        return new Unreachable(refused ? Reason.REFUSED : Reason.OTHER, "connecting failed: " + failure.getMessage());
     }
 
     /** True if nothing listens on the port. The same exception also means an unreachable host, so its words decide. */
@@ -97,7 +104,7 @@ final class SocketProbe {
         }
     }
 
-    private static Reason complaint(String error) {
+    static Reason complaint(String error) {
         if (error.startsWith("-LOADING")) {
             return Reason.LOADING;
         }
@@ -106,26 +113,16 @@ final class SocketProbe {
     }
 
     private static byte[] greeting(Target target) {
-        return (login(target) + command("PING")).getBytes(StandardCharsets.UTF_8);
+        return Resp.encode(List.of(login(target), List.of("PING")), StandardCharsets.UTF_8);
     }
 
     /** What to send over a connection that is to stay open, so that {@code CLIENT LIST} shows whose it is. */
-    static byte[] introduction(Target target) {
-        return (login(target) + command("CLIENT", "SETINFO", "LIB-NAME", "valkey-operator"))
-                .getBytes(StandardCharsets.UTF_8);
+    static List<List<String>> introduction(Target target) {
+        return List.of(login(target), List.of("CLIENT", "SETINFO", "LIB-NAME", "valkey-operator"));
     }
 
-    private static String login(Target target) {
-        return command("AUTH", InternalUsers.OPERATOR, target.password().reveal());
-    }
-
-    private static String command(String... words) {
-        StringBuilder text = new StringBuilder("*").append(words.length).append("\r\n");
-        for (String word : words) {
-            text.append('$').append(word.getBytes(StandardCharsets.UTF_8).length);
-            text.append("\r\n").append(word).append("\r\n");
-        }
-        return text.toString();
+    private static List<String> login(Target target) {
+        return List.of("AUTH", InternalUsers.OPERATOR, target.password().reveal());
     }
 
     /** Reads one line, byte by byte. So the limit also holds for a server that sends very slowly. */

@@ -3,7 +3,9 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyPattern;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.Permission;
 import com.gomomento.valkey.operator.core.model.AclUser;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Turns the users of a ValkeyCluster and its ValkeyConfig into ACL users. Resolves the {@code roleRef} of each
@@ -24,6 +27,7 @@ final class AccessRules {
 
     private static final Set<String> RESERVED = Set.of(InternalUsers.OPERATOR, InternalUsers.REPLICATION);
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
+    private static final Pattern GLOB = Pattern.compile("[^\\p{Z}\\p{Cc}]+");
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
     private static final Pattern CATEGORY = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z0-9_.-]+(\\|[A-Za-z0-9_.:-]+)?");
@@ -70,8 +74,12 @@ final class AccessRules {
             problems.add(where + " user '" + printable(username)
                     + "' has a password hash that is not a SHA-256 as 64 hex digits");
         }
-        List<String> hashes = user.passwordHashes().stream()
-                .map(hash -> hash.toLowerCase(Locale.ROOT))
+        if (!user.enabled()) {
+            return new AclUser(username, List.of(), List.of());
+        }
+        List<String> hashes = Stream.concat(
+                        user.passwordHashes().stream().map(hash -> hash.toLowerCase(Locale.ROOT)),
+                        user.passwordSecretRefs().stream().flatMap(reference -> hashes(username, reference)))
                 .toList();
         List<String> rules = user.permissions().stream()
                 .map(permission -> rule(where, username, permission))
@@ -80,19 +88,64 @@ final class AccessRules {
         return new AclUser(username, hashes, rules);
     }
 
+    /**
+     * Returns the hashes of a password in a Secret. Files often end with a line break, which some programs send and others cut off. So
+     * the password is valid in both forms.
+     */
+    private Stream<String> hashes(String username, UserDeclaration.SecretKey reference) {
+        Catalog.Secret secret = catalog.secrets().get(reference.name());
+        String field = "passwordSecretRefs of user '" + printable(username) + "' names Secret '"
+                + printable(reference.name()) + "'";
+        if (secret == null) {
+            problems.add(field + ", and there is no Secret of that name in the cluster's namespace");
+            return Stream.empty();
+        }
+        String password = secret.data().getOrDefault(reference.key(), "");
+        if (password.isBlank()) {
+            problems.add(field + ", which has no password under the key '" + printable(reference.key())
+                    + "'; its keys are " + secret.data().keySet());
+            return Stream.empty();
+        }
+        return Stream.of(password, password.replaceFirst("\\r?\\n\\z", ""))
+                .distinct()
+                .map(form -> Fingerprint.sha256Hex(form.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    /** Returns the rules of a role as servers take them. */
+    static List<String> tokens(Catalog.AccessRole role) {
+        return Stream.concat(
+                        role.categories().stream().map(rule -> token("@", rule)),
+                        role.commands().stream().map(rule -> token("", rule)))
+                .toList();
+    }
+
+    private static String token(String prefix, Catalog.AccessRule rule) {
+        return (rule.allow() ? "+" : "-") + prefix + rule.name().toLowerCase(Locale.ROOT);
+    }
+
     private String rule(String where, String username, Permission permission) {
         List<String> tokens = new ArrayList<>();
         role(username, permission.roleRef()).ifPresent(role -> {
-            role.categories().forEach(rule -> tokens.add(token(permission.roleRef(), "category", CATEGORY, "@", rule)));
-            role.commands().forEach(rule -> tokens.add(token(permission.roleRef(), "command", COMMAND, "", rule)));
+            role.categories().forEach(rule -> check(permission.roleRef(), "category", CATEGORY, rule));
+            role.commands().forEach(rule -> check(permission.roleRef(), "command", COMMAND, rule));
+            tokens.addAll(tokens(role));
         });
-        for (KeyPattern key : permission.keys()) {
-            tokens.add(prefix(key) + pattern(where, username, "key", key.pattern()));
-        }
-        for (String channel : permission.channels()) {
-            tokens.add("&" + pattern(where, username, "channel", channel));
-        }
+        tokens.addAll(only(
+                "~*",
+                permission.keys().stream()
+                        .map(key -> prefix(key) + pattern(where, username, "key", key.pattern()))
+                        .toList()));
+        tokens.addAll(only(
+                "&*",
+                permission.channels().stream()
+                        .map(channel -> "&" + pattern(where, username, "channel", channel))
+                        .toList()));
         return String.join(" ", tokens);
+    }
+
+    /** Servers refuse a pattern beside the one that matches everything. */
+    private static List<String> only(String everything, List<String> patterns) {
+        return patterns.contains(everything) ? List.of(everything) : patterns;
     }
 
     private Optional<Catalog.AccessRole> role(String username, String roleRef) {
@@ -111,18 +164,17 @@ final class AccessRules {
         };
     }
 
-    private String token(String roleRef, String what, Pattern form, String prefix, Catalog.AccessRule rule) {
+    private void check(String roleRef, String what, Pattern form, Catalog.AccessRule rule) {
         if (!form.matcher(rule.name()).matches()) {
             problems.add("ValkeyRole '" + roleRef + "' has " + what + " '" + printable(rule.name())
                     + "', but that is not a valid " + what + " name");
         }
-        return (rule.allow() ? "+" : "-") + prefix + rule.name().toLowerCase(Locale.ROOT);
     }
 
     private String pattern(String where, String username, String what, String pattern) {
-        if (!TOKEN.matcher(pattern).matches() || pattern.endsWith(")")) {
+        if (!GLOB.matcher(pattern).matches() || pattern.endsWith(")")) {
             problems.add(where + " user '" + printable(username) + "' has " + what + " pattern '" + printable(pattern)
-                    + "', but a pattern may contain only visible ASCII characters, no spaces, and no ')' at the end");
+                    + "', but a pattern may contain no spaces, no control characters, and no ')' at the end");
         }
         return pattern;
     }

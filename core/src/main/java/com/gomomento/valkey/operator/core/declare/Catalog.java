@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,22 +9,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster-scoped objects that ValkeyClusters refer to, by name.
+ * The objects that ValkeyClusters refer to, by name.
  *
  * @param configs every ValkeyConfig
  * @param images every ValkeyImage
  * @param roles every ValkeyRole
+ * @param secrets those of {@link References#secrets} that exist in the namespace of one cluster
  */
 public record Catalog(
         SortedMap<String, Entry<Config>> configs,
         SortedMap<String, Entry<Image>> images,
-        SortedMap<String, Entry<AccessRole>> roles) {
+        SortedMap<String, Entry<AccessRole>> roles,
+        SortedMap<String, Secret> secrets) {
 
     /** Copies the maps. */
     public Catalog {
         configs = Check.sortedCopy(configs);
         images = Check.sortedCopy(images);
         roles = Check.sortedCopy(roles);
+        secrets = Check.sortedCopy(secrets);
+    }
+
+    /** Creates a catalog without Secrets. */
+    public Catalog(
+            SortedMap<String, Entry<Config>> configs,
+            SortedMap<String, Entry<Image>> images,
+            SortedMap<String, Entry<AccessRole>> roles) {
+        this(configs, images, roles, new TreeMap<>());
     }
 
     /** Returns a catalog of readable objects, without roles. */
@@ -35,6 +47,34 @@ public record Catalog(
         SortedMap<String, Entry<T>> entries = new TreeMap<>();
         values.forEach((name, value) -> entries.put(name, new Usable<>(value)));
         return entries;
+    }
+
+    /** Returns a copy with these Secrets. */
+    public Catalog withSecrets(SortedMap<String, Secret> others) {
+        return new Catalog(configs, images, roles, others);
+    }
+
+    /**
+     * A Secret of the user.
+     *
+     * @param data values by key, with one character for each byte (ISO 8859-1)
+     */
+    public record Secret(SortedMap<String, String> data) {
+        /** Copies the map. */
+        public Secret {
+            data = Check.sortedCopy(data);
+        }
+
+        /** Returns a digest that differs between two versions of the data. */
+        public Fingerprint fingerprint() {
+            return Fingerprint.of(data.toString());
+        }
+
+        /** Shows only the keys (invariant S19). */
+        @Override
+        public String toString() {
+            return "Secret" + data.keySet();
+        }
     }
 
     /** An object of the catalog, or the reason why it could not be read. */

@@ -2,6 +2,9 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Endpoint;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.time.Instant;
@@ -30,6 +33,9 @@ import java.util.SortedMap;
  * @param tolerations {@code spec.placement.tolerations}
  * @param podAnnotations {@code spec.podAnnotations}
  * @param paused {@code spec.paused}: observe and report, but change nothing
+ * @param tls the rest of {@code spec.tls}; counts only with {@code tlsSecret}
+ * @param rotation the annotation {@link #ROTATE}; empty without it
+ * @param dnsDomain of the Kubernetes that it is in
  */
 public record ClusterDeclaration(
         ClusterKey key,
@@ -47,7 +53,13 @@ public record ClusterDeclaration(
         SortedMap<String, String> nodeSelector,
         List<Toleration> tolerations,
         SortedMap<String, String> podAnnotations,
-        boolean paused) {
+        boolean paused,
+        Tls tls,
+        String rotation,
+        String dnsDomain) {
+
+    /** Annotation: each new value asks for new passwords of the internal users. */
+    public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
 
     /** Copies the collections. */
     public ClusterDeclaration {
@@ -57,6 +69,46 @@ public record ClusterDeclaration(
         nodeSelector = Check.sortedCopy(nodeSelector);
         tolerations = List.copyOf(tolerations);
         podAnnotations = Check.sortedCopy(podAnnotations);
+    }
+
+    /** Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords. */
+    public ClusterDeclaration(
+            ClusterKey key,
+            String uid,
+            long generation,
+            boolean deleting,
+            Optional<Instant> formedAt,
+            String configRef,
+            int shards,
+            int replicasPerShard,
+            List<UserDeclaration> acl,
+            Optional<String> tlsSecret,
+            List<String> zones,
+            Optional<ZoneSpread> zoneSpread,
+            SortedMap<String, String> nodeSelector,
+            List<Toleration> tolerations,
+            SortedMap<String, String> podAnnotations,
+            boolean paused) {
+        this(
+                key,
+                uid,
+                generation,
+                deleting,
+                formedAt,
+                configRef,
+                shards,
+                replicasPerShard,
+                acl,
+                tlsSecret,
+                zones,
+                zoneSpread,
+                nodeSelector,
+                tolerations,
+                podAnnotations,
+                paused,
+                Tls.DEFAULT,
+                "",
+                Endpoint.PLAIN.dnsDomain());
     }
 
     /** Creates a declaration of generation 1 with this configuration and size, and defaults for everything else. */
@@ -83,12 +135,31 @@ public record ClusterDeclaration(
 
     /** Returns a copy with this {@code status.formedAt}. */
     public ClusterDeclaration withFormedAt(Instant at) {
+        return with(Optional.of(at), rotation, dnsDomain);
+    }
+
+    /** Returns a copy with what neither spec nor status say. */
+    public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
+        return with(formedAt, otherRotation, otherDomain);
+    }
+
+    /** Returns how clients reach the cluster, given this fingerprint of its TLS Secret. */
+    public Endpoint endpoint(Optional<Fingerprint> secret) {
+        return new Endpoint(dnsDomain, tlsSecret.map(_ -> tls), secret);
+    }
+
+    /** Returns the DNS name of the cluster's Service. */
+    public String host() {
+        return endpoint(Optional.empty()).host(key);
+    }
+
+    private ClusterDeclaration with(Optional<Instant> formed, String otherRotation, String otherDomain) {
         return new ClusterDeclaration(
                 key,
                 uid,
                 generation,
                 deleting,
-                Optional.of(at),
+                formed,
                 configRef,
                 shards,
                 replicasPerShard,
@@ -99,6 +170,9 @@ public record ClusterDeclaration(
                 nodeSelector,
                 tolerations,
                 podAnnotations,
-                paused);
+                paused,
+                tls,
+                otherRotation,
+                otherDomain);
     }
 }

@@ -6,7 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The objects that a ValkeyCluster refers to, directly or through its ValkeyConfig and the bases of that. */
 public final class References {
@@ -79,6 +83,31 @@ public final class References {
                 .filter(References::canExist)
                 .forEach(role -> references.add(new Reference(Kind.ROLE, role)));
         return references;
+    }
+
+    /** Returns the names of the Secrets in its own namespace that the cluster refers to: for TLS, and with passwords. */
+    public static Set<String> secrets(ClusterDeclaration cluster, Catalog catalog) {
+        List<UserDeclaration> users = new ArrayList<>(cluster.acl());
+        ConfigChain.follow(cluster.configRef(), catalog, new Problems())
+                .flatMap(ConfigChain::acl)
+                .ifPresent(shared -> users.addAll(shared.value()));
+        return Stream.concat(
+                        cluster.tlsSecret().stream(),
+                        users.stream()
+                                .flatMap(user -> user.passwordSecretRefs().stream())
+                                .map(UserDeclaration.SecretKey::name))
+                .filter(References::canExist)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the names of the cluster's ValkeyRoles that have an ACL rule such as {@code +get} or {@code -@admin}. */
+    public static List<String> rolesWith(String rule, ClusterDeclaration cluster, Catalog catalog) {
+        return of(cluster, catalog).stream()
+                .filter(reference -> reference.kind() == Kind.ROLE)
+                .map(Reference::name)
+                .filter(name -> catalog.roles().get(name) instanceof Catalog.Usable<Catalog.AccessRole>(var role)
+                        && AccessRules.tokens(role).contains(rule))
+                .toList();
     }
 
     /**

@@ -63,6 +63,11 @@ public final class SpecResolver {
         checkCluster();
         Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems);
         Optional<ServerSpec> server = chain.flatMap(this::server);
+        server.filter(found ->
+                        declaration.tls().certificateUsers() && found.version().major() < 9)
+                .ifPresent(old -> problems.add(
+                        "spec.tls.certificateUsers is true, which needs Valkey 9.0 or newer, but the image has "
+                                + old.version()));
         AccessRules users = new AccessRules(catalog, problems);
         chain.flatMap(ConfigChain::acl).ifPresent(shared -> users.add("acl of " + shared.where(), shared.value()));
         users.add("spec.acl", declaration.acl());
@@ -82,7 +87,11 @@ public final class SpecResolver {
                 server.get(),
                 placement,
                 users.resolved(),
-                declaration.podAnnotations()));
+                declaration.podAnnotations(),
+                declaration.endpoint(declaration
+                        .tlsSecret()
+                        .map(name -> catalog.secrets().get(name))
+                        .map(Catalog.Secret::fingerprint))));
     }
 
     private void checkCluster() {
@@ -91,11 +100,7 @@ public final class SpecResolver {
             problems.add("metadata.name is '" + name + "', but it may have at most " + MAX_NAME_LENGTH
                     + " lower-case letters, digits and '-', must start with a letter and must not end with '-'");
         }
-        if (declaration.tlsSecret().isPresent()) {
-            problems.add(
-                    "spec.tls is set, but this version of the operator does not support TLS yet and will not run the"
-                            + " cluster without it");
-        }
+
         if (declaration.shards() < 1 || declaration.shards() > SlotSet.COUNT) {
             problems.add("spec.shards is " + declaration.shards() + ", allowed is 1 to " + SlotSet.COUNT);
         }

@@ -9,14 +9,27 @@ import java.util.List;
  * @param username name of the ACL user
  * @param passwordHashes SHA-256 of each valid password, as 64 hex digits
  * @param permissions what the user may do; each permission stands on its own
+ * @param passwordSecretRefs where further valid passwords are kept
+ * @param enabled false takes all passwords and permissions away
  */
-public record UserDeclaration(String username, List<String> passwordHashes, List<Permission> permissions) {
+public record UserDeclaration(
+        String username,
+        List<String> passwordHashes,
+        List<Permission> permissions,
+        List<SecretKey> passwordSecretRefs,
+        boolean enabled) {
 
     /** Copies the lists. */
     public UserDeclaration {
         Check.notBlank("username", username);
         passwordHashes = List.copyOf(passwordHashes);
         permissions = List.copyOf(permissions);
+        passwordSecretRefs = List.copyOf(passwordSecretRefs);
+    }
+
+    /** Creates an enabled user whose passwords are all given as hashes. */
+    public UserDeclaration(String username, List<String> passwordHashes, List<Permission> permissions) {
+        this(username, passwordHashes, permissions, List.of(), true);
     }
 
     /** Leaves out the hashes, because they are credentials (invariant S19). */
@@ -41,6 +54,9 @@ public record UserDeclaration(String username, List<String> passwordHashes, List
             channels = List.copyOf(channels);
         }
     }
+
+    /** One key of a Secret in the cluster's namespace. */
+    public record SecretKey(String name, String key) {}
 
     /** A glob over key names, and the kind of access to these keys. */
     public record KeyPattern(String pattern, KeyAccess access) {

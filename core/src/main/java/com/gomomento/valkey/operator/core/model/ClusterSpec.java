@@ -14,6 +14,7 @@ import java.util.SortedMap;
  * @param placement where members may run
  * @param acl client users; if empty, the default user stays open to everybody
  * @param podAnnotations annotations that every pod gets unchanged
+ * @param endpoint how clients reach it
  */
 public record ClusterSpec(
         ClusterKey key,
@@ -23,7 +24,8 @@ public record ClusterSpec(
         ServerSpec server,
         Placement placement,
         List<AclUser> acl,
-        SortedMap<String, String> podAnnotations) {
+        SortedMap<String, String> podAnnotations,
+        Endpoint endpoint) {
 
     /** Checks the ranges and copies the collections. */
     public ClusterSpec {
@@ -33,6 +35,19 @@ public record ClusterSpec(
         podAnnotations = Check.sortedCopy(podAnnotations);
     }
 
+    /** Creates the spec of a cluster without TLS. */
+    public ClusterSpec(
+            ClusterKey key,
+            long generation,
+            int shards,
+            int replicasPerShard,
+            ServerSpec server,
+            Placement placement,
+            List<AclUser> acl,
+            SortedMap<String, String> podAnnotations) {
+        this(key, generation, shards, replicasPerShard, server, placement, acl, podAnnotations, Endpoint.PLAIN);
+    }
+
     /** Returns a copy with other directives. */
     public ClusterSpec withDirectives(SortedMap<String, String> directives) {
         return withServer(new ServerSpec(server.image(), server.version(), server.resources(), directives));
@@ -40,12 +55,13 @@ public record ClusterSpec(
 
     /** Returns a copy with another server. */
     public ClusterSpec withServer(ServerSpec other) {
-        return new ClusterSpec(key, generation, shards, replicasPerShard, other, placement, acl, podAnnotations);
+        return new ClusterSpec(
+                key, generation, shards, replicasPerShard, other, placement, acl, podAnnotations, endpoint);
     }
 
     /** Returns a copy with another placement. */
     public ClusterSpec withPlacement(Placement other) {
-        return new ClusterSpec(key, generation, shards, replicasPerShard, server, other, acl, podAnnotations);
+        return new ClusterSpec(key, generation, shards, replicasPerShard, server, other, acl, podAnnotations, endpoint);
     }
 
     /** Returns the number of members per shard: the primary and its replicas. */
@@ -60,6 +76,6 @@ public record ClusterSpec(
 
     /** Returns the DNS name that leads clients to the members. */
     public String endpointHost() {
-        return key.name() + "." + key.namespace() + ".svc.cluster.local";
+        return endpoint.host(key);
     }
 }

@@ -31,8 +31,13 @@ public record Fingerprint(String hex) {
 
     /** Returns the SHA-256 of {@code text} in UTF-8, as 64 lower-case hex digits. */
     static String sha256Hex(String text) {
+        return sha256Hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the SHA-256 of {@code bytes}, as 64 lower-case hex digits. */
+    public static String sha256Hex(byte[] bytes) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
             return HexFormat.of().formatHex(digest);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);

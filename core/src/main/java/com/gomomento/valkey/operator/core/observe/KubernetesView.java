@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.access.MountedCertificates;
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import java.util.Optional;
@@ -17,6 +19,8 @@ import java.util.SortedMap;
  * @param credentialsStored true if the Secret with these passwords exists and is complete, so that a new pod can start
  * @param aclFile content of {@code users.acl} in the Secret that pods mount
  * @param minAvailable {@code spec.minAvailable} of the PodDisruptionBudget
+ * @param rotation the change of the internal passwords that is under way
+ * @param certificates the Secret with TLS files that pods mount
  */
 public record KubernetesView(
         SortedMap<NodeName, NodeRecord> records,
@@ -26,11 +30,36 @@ public record KubernetesView(
         Optional<Credentials> credentials,
         boolean credentialsStored,
         Optional<AclFile> aclFile,
-        OptionalInt minAvailable) {
+        OptionalInt minAvailable,
+        Optional<Rotation> rotation,
+        Optional<MountedCertificates> certificates) {
 
     /** Copies the maps. */
     public KubernetesView {
         records = Check.sortedCopy(records);
         pods = Check.sortedCopy(pods);
+    }
+
+    /** Creates the view of a cluster without TLS whose passwords stay. */
+    public KubernetesView(
+            SortedMap<NodeName, NodeRecord> records,
+            SortedMap<NodeName, PodView> pods,
+            boolean servicePresent,
+            Optional<String> serverConfig,
+            Optional<Credentials> credentials,
+            boolean credentialsStored,
+            Optional<AclFile> aclFile,
+            OptionalInt minAvailable) {
+        this(
+                records,
+                pods,
+                servicePresent,
+                serverConfig,
+                credentials,
+                credentialsStored,
+                aclFile,
+                minAvailable,
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * {@code users.acl} and {@code replication.conf}: which users may log in to a member, and as which user members log in to each
@@ -27,19 +30,22 @@ import java.util.stream.Collectors;
 public final class AccessFile {
 
     /**
-     * What the operator needs: to read and shape the topology, read the state, set directives, reload users, copy functions to
+     * What the operator needs: to read and shape the topology, read the state, set directives, keep users, copy functions to
      * new shards, and move keys on servers without atomic slot migration. Only that last command touches keys, so only it may.
      */
     private static final String OPERATOR_RIGHTS =
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
-                    + " +config|set +function|dump +function|restore (~* +migrate)";
+                    + " +config|set +acl|setuser +acl|deluser +client|kill"
+                    + " +function|dump +function|restore (~* +migrate)";
 
     /**
      * What one member needs on another: to follow it, and to write the keys of slots that move there. All of {@code cluster} has
-     * to be given for {@code cluster|syncslots}, so the topology commands are taken away again.
+     * to be given for {@code cluster|syncslots}, so the topology commands are taken away again. A copy over two channels
+     * begins with {@code SYNC}. {@code PFCOUNT} counts as a read, but changes its key and is passed on like a write.
      */
     private static final String REPLICATION_RIGHTS =
-            "resetkeys resetchannels ~* -@all +@write +@transaction +select +ping +psync +replconf +cluster"
+            "resetkeys resetchannels ~* -@all +@write +@transaction +select +ping +psync +sync +replconf"
+                    + " +pfcount +cluster"
                     + " -cluster|addslots -cluster|addslotsrange -cluster|bumpepoch -cluster|count-failure-reports"
                     + " -cluster|delslots -cluster|delslotsrange -cluster|failover -cluster|flushslots -cluster|forget"
                     + " -cluster|meet -cluster|replicate -cluster|reset -cluster|saveconfig"
@@ -60,6 +66,37 @@ public final class AccessFile {
      * @throws IllegalArgumentException if {@link #refusal} refuses a user, or if two users have the same name
      */
     public static AclFile render(List<AclUser> acl, Credentials credentials) {
+        return render(clients(acl), credentials, Optional.empty());
+    }
+
+    /**
+     * Renders both files.
+     *
+     * @param clients a line for each client user. The default user is off unless it has one.
+     * @param credentials with which the internal users log in
+     * @param rotation has further passwords of theirs
+     */
+    public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation) {
+        List<Credentials> valid = rotation.map(both -> List.of(both.previous(), both.next(), credentials))
+                .orElse(List.of(credentials));
+        List<String> lines = new ArrayList<>();
+        lines.add(internal(InternalUsers.OPERATOR, valid.stream().map(Credentials::operator), OPERATOR_RIGHTS));
+        lines.add(
+                internal(InternalUsers.REPLICATION, valid.stream().map(Credentials::replication), REPLICATION_RIGHTS));
+        if (clients.stream().noneMatch(line -> line.startsWith("user " + DEFAULT_USER + " "))) {
+            // Without this line the server would give the default user every right and no password.
+            lines.add("user " + DEFAULT_USER + " off");
+        }
+        lines.addAll(clients);
+        return new AclFile(lines(lines), replication(credentials.replication()));
+    }
+
+    /**
+     * Returns a line for each client user. Without any, it is the line of a default user that is open to everybody.
+     *
+     * @throws IllegalArgumentException as {@link #render(List, Credentials)} does
+     */
+    public static List<String> clients(List<AclUser> acl) {
         List<AclUser> users =
                 acl.stream().sorted(Comparator.comparing(AclUser::username)).toList();
         for (AclUser user : users) {
@@ -70,17 +107,9 @@ public final class AccessFile {
         Check.that(
                 users.stream().map(AclUser::username).distinct().count() == users.size(),
                 "two users of the ACL have the same name");
-        List<String> lines = new ArrayList<>();
-        lines.add(internal(InternalUsers.OPERATOR, credentials.operator(), OPERATOR_RIGHTS));
-        lines.add(internal(InternalUsers.REPLICATION, credentials.replication(), REPLICATION_RIGHTS));
-        if (users.isEmpty()) {
-            lines.add("user " + DEFAULT_USER + " on nopass ~* &* +@all");
-        } else if (users.stream().noneMatch(user -> user.username().equals(DEFAULT_USER))) {
-            // Without this line the server would give the default user every right and no password.
-            lines.add("user " + DEFAULT_USER + " off");
-        }
-        users.forEach(user -> lines.add(client(user)));
-        return new AclFile(lines(lines), replication(credentials.replication()));
+        return users.isEmpty()
+                ? List.of("user " + DEFAULT_USER + " on nopass ~* &* +@all")
+                : users.stream().map(AccessFile::client).toList();
     }
 
     /**
@@ -116,8 +145,9 @@ public final class AccessFile {
                         + "'; allowed is one that neither begins with ( nor ends with )");
     }
 
-    private static String internal(String name, SecretText password, String rights) {
-        return "user " + name + " on #" + password.sha256Hex() + " " + rights;
+    private static String internal(String name, Stream<SecretText> passwords, String rights) {
+        return "user " + name + " on #"
+                + passwords.distinct().map(SecretText::sha256Hex).collect(Collectors.joining(" #")) + " " + rights;
     }
 
     private static String client(AclUser user) {
@@ -129,10 +159,14 @@ public final class AccessFile {
                 .distinct()
                 .forEach(hash -> line.append(" #").append(hash));
         line.append(" resetkeys resetchannels -@all");
-        // Each rule becomes a selector. So what one permission allows never reaches the keys of another.
-        user.rules().stream()
+        List<String> rules = user.rules().stream()
                 .filter(rule -> !rule.isBlank())
-                .forEach(rule -> line.append(" (").append(rule.strip()).append(')'));
+                .map(String::strip)
+                .toList();
+        rules.stream().limit(1).forEach(root -> line.append(' ').append(root));
+        // What one selector allows never reaches the keys of another. It has all channels if acl-pubsub-default says
+        // so.
+        rules.stream().skip(1).forEach(rule -> line.append(' ').append(Account.selector("resetchannels " + rule)));
         return line.toString();
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -48,6 +49,7 @@ import java.util.TreeSet;
  * @param memory what each member used when it last answered
  * @param writes how fast the data of each member changes
  * @param givenUp slots of lost shards that nobody serves again yet. Their loss was told.
+ * @param access what servers have told of their users and certificates
  */
 public record Ledger(
         String cluster,
@@ -71,7 +73,8 @@ public record Ledger(
         Instant nextHeartbeat,
         SortedMap<NodeName, MemoryUse> memory,
         SortedMap<NodeName, Writes> writes,
-        SlotSet givenUp) {
+        SlotSet givenUp,
+        AccessLedger access) {
 
     /** The ledger of a cluster that was never seen before. Its heartbeats are due at once. */
     public static final Ledger EMPTY = knowing("", Optional.empty());
@@ -87,7 +90,7 @@ public record Ledger(
      * because its spec and its users were another's. If the clock was set back, no remembered time holds. Otherwise the planner
      * would wait for as long as the clock went back.
      */
-    Ledger of(String uid, Instant now) {
+    public Ledger of(String uid, Instant now) {
         boolean namesakes = !cluster.isEmpty() && !cluster.equals(uid);
         boolean setBack = nextHeartbeat.isAfter(now.plus(SET_BACK));
         return namesakes ? knowing(uid, Optional.empty()) : setBack ? knowing(uid, lastGood) : this;
@@ -108,6 +111,56 @@ public record Ledger(
         said = Check.sortedCopy(said);
         memory = Check.sortedCopy(memory);
         writes = Check.sortedCopy(writes);
+    }
+
+    /** Creates a ledger that knows nothing of users and certificates. */
+    public Ledger(
+            String cluster,
+            Optional<ClusterSpec> lastGood,
+            SortedMap<String, Refusal> refusals,
+            SortedMap<String, Instant> pending,
+            SortedMap<NodeName, End> endings,
+            SortedMap<NodeName, Instant> silentSince,
+            SortedMap<NodeName, Instant> hungSince,
+            SortedMap<NodeName, Instant> unreachedSince,
+            SortedMap<NodeId, Instant> missedSince,
+            SortedMap<ShardId, Crashes> crashes,
+            Optional<Instant> unsettledSince,
+            Optional<Moving> moving,
+            SortedMap<String, Setback> setbacks,
+            SortedMap<NodeName, DirectivesAnswer> directives,
+            Optional<Doubt> doubt,
+            Optional<Disowned> disowned,
+            Instant wordedAt,
+            SortedMap<String, String> said,
+            Instant nextHeartbeat,
+            SortedMap<NodeName, MemoryUse> memory,
+            SortedMap<NodeName, Writes> writes,
+            SlotSet givenUp) {
+        this(
+                cluster,
+                lastGood,
+                refusals,
+                pending,
+                endings,
+                silentSince,
+                hungSince,
+                unreachedSince,
+                missedSince,
+                crashes,
+                unsettledSince,
+                moving,
+                setbacks,
+                directives,
+                doubt,
+                disowned,
+                wordedAt,
+                said,
+                nextHeartbeat,
+                memory,
+                writes,
+                givenUp,
+                AccessLedger.EMPTY);
     }
 
     /** Creates a ledger that knows neither what members used nor which slots were given up. */
@@ -159,7 +212,7 @@ public record Ledger(
     /** Returns this ledger with the results of the actions of its step. */
     public Ledger withResults(
             Map<String, Refusal> refused, Map<String, Instant> given, Map<NodeName, DirectivesAnswer> answered) {
-        Next next = new Next(this);
+        LedgerBuilder next = new LedgerBuilder(this);
         next.refusals = Check.sortedCopy(refused);
         next.pending = Check.sortedCopy(given);
         next.directives = Check.sortedCopy(answered);
@@ -168,10 +221,17 @@ public record Ledger(
 
     /** Returns this ledger with what servers have just told of their slots. What was known before stays as it was. */
     public Ledger withSlotSizes(int shards, SlotSizes told) {
-        Next next = new Next(this);
+        LedgerBuilder next = new LedgerBuilder(this);
         next.moving = Optional.of(moving.filter(known -> known.shards() == shards)
                 .map(known -> new Moving(shards, known.slots(), known.sizes().or(told)))
                 .orElseGet(() -> new Moving(shards, 0, told)));
+        return next.ledger();
+    }
+
+    /** Returns this ledger with what servers have just told of their users and certificates. */
+    public Ledger withAccess(AccessLedger told) {
+        LedgerBuilder next = new LedgerBuilder(this);
+        next.access = told;
         return next.ledger();
     }
 
@@ -201,7 +261,7 @@ public record Ledger(
 
     /** Returns this ledger after a step that did nothing but report. */
     Ledger withSaid(SortedMap<String, String> told, Instant heartbeat) {
-        Next next = new Next(this);
+        LedgerBuilder next = new LedgerBuilder(this);
         next.said = told;
         next.nextHeartbeat = heartbeat;
         return next.ledger();
@@ -348,82 +408,4 @@ public record Ledger(
      * @param perSecond the average over the second or more before that
      */
     public record Writes(long changes, Instant countedAt, long perSecond) {}
-
-    /** Builds a ledger, beginning with a copy of another one. */
-    static final class Next {
-
-        String cluster;
-        Optional<ClusterSpec> lastGood;
-        SortedMap<String, Refusal> refusals;
-        SortedMap<String, Instant> pending;
-        SortedMap<NodeName, End> endings;
-        SortedMap<NodeName, Instant> silentSince;
-        SortedMap<NodeName, Instant> hungSince;
-        SortedMap<NodeName, Instant> unreachedSince;
-        SortedMap<NodeId, Instant> missedSince;
-        SortedMap<ShardId, Crashes> crashes;
-        Optional<Instant> unsettledSince;
-        Optional<Moving> moving;
-        SortedMap<String, Setback> setbacks;
-        SortedMap<NodeName, DirectivesAnswer> directives;
-        Optional<Doubt> doubt;
-        Optional<Disowned> disowned;
-        Instant wordedAt;
-        SortedMap<String, String> said;
-        Instant nextHeartbeat;
-        SortedMap<NodeName, MemoryUse> memory;
-        SortedMap<NodeName, Writes> writes;
-        SlotSet givenUp;
-
-        Next(Ledger from) {
-            this.cluster = from.cluster;
-            this.lastGood = from.lastGood;
-            this.refusals = from.refusals;
-            this.pending = from.pending;
-            this.endings = from.endings;
-            this.silentSince = from.silentSince;
-            this.hungSince = from.hungSince;
-            this.unreachedSince = from.unreachedSince;
-            this.missedSince = from.missedSince;
-            this.crashes = from.crashes;
-            this.unsettledSince = from.unsettledSince;
-            this.moving = from.moving;
-            this.setbacks = from.setbacks;
-            this.directives = from.directives;
-            this.doubt = from.doubt;
-            this.disowned = from.disowned;
-            this.wordedAt = from.wordedAt;
-            this.said = from.said;
-            this.nextHeartbeat = from.nextHeartbeat;
-            this.memory = from.memory;
-            this.writes = from.writes;
-            this.givenUp = from.givenUp;
-        }
-
-        Ledger ledger() {
-            return new Ledger(
-                    cluster,
-                    lastGood,
-                    refusals,
-                    pending,
-                    endings,
-                    silentSince,
-                    hungSince,
-                    unreachedSince,
-                    missedSince,
-                    crashes,
-                    unsettledSince,
-                    moving,
-                    setbacks,
-                    directives,
-                    doubt,
-                    disowned,
-                    wordedAt,
-                    said,
-                    nextHeartbeat,
-                    memory,
-                    writes,
-                    givenUp);
-        }
-    }
 }

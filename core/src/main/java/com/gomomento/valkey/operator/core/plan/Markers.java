@@ -49,7 +49,10 @@ public final class Markers {
     /** Annotation: how the server itself reported these directives when they came into force, a line each. */
     public static final String DIRECTIVES_TOLD = PREFIX + "directives-told";
 
-    /** Annotation: fingerprint of the access files that the pod was started with. */
+    /** Annotation: when the operator last asked the kubelet for the pod's newest files, in seconds since 1970. */
+    public static final String TOUCHED = PREFIX + "touched";
+
+    /** Annotation: fingerprint of the access files that the pod was made for, or whose users its server has listed since. */
     public static final String ACCESS = PREFIX + "access";
 
     /** Label: index of the shard. It never changes. */

@@ -39,7 +39,7 @@ final class NextLedger {
             Draft draft,
             Instant wordedAt,
             Instant nextHeartbeat) {
-        Ledger.Next next = new Ledger.Next(situation.ledger());
+        LedgerBuilder next = new LedgerBuilder(situation.ledger());
         next.cluster = situation.declaration().uid();
         if (declared.basis() != Situation.Basis.PODS) {
             next.lastGood = Optional.of(declared.spec());

@@ -1,15 +1,16 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.config.AccessRule;
 import com.gomomento.valkey.operator.core.plan.config.DirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
-import com.gomomento.valkey.operator.core.plan.config.UsersRule;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
 import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
@@ -48,6 +49,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides the next step of one cluster with an ordered list of rules. Each rule looks for one gap between spec and observation.
@@ -86,7 +88,7 @@ public final class Planner {
             new RetireRule(),
             new SpreadRule(),
             new BookkeepingRule(),
-            new UsersRule());
+            new AccessRule());
 
     /** Rules that change what runs. They rest while no usable spec is known. */
     private static final Set<Class<? extends Rule>> CHANGES =
@@ -177,11 +179,8 @@ public final class Planner {
         Ledger ledger = remembered.of(declaration.uid(), now);
         Draft draft = new Draft(declaration.key(), ledger, now, QUIET_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
-        Optional<String> inputProblem = switch (resolution) {
-            case Resolution.Resolved(ClusterSpec spec) ->
-                unusableUser(spec).or(() -> MemoryRisk.refusal(spec, declaration, observation));
-            case Resolution.Unusable(String sentence) -> Optional.of(sentence);
-        };
+        observation.access().warnings().forEach(draft::tellOnce);
+        Optional<String> inputProblem = inputProblem(declaration, resolution, observation);
         Optional<ClusterSpec> usable = switch (resolution) {
             case Resolution.Resolved(ClusterSpec spec) when inputProblem.isEmpty() -> Optional.of(spec);
             // Repair goes on with the last usable spec. Nothing of the unusable one takes effect (invariant S16).
@@ -236,6 +235,26 @@ public final class Planner {
         Plan plan =
                 new Plan(actions, wording.status(), idle ? PAUSED_POLL : again, draft.reasons(), draft.events(), next);
         return new Explanation(plan, draft.parts());
+    }
+
+    private static Optional<String> inputProblem(
+            ClusterDeclaration declaration, Resolution resolution, Observation observation) {
+        Optional<String> ofSpec = switch (resolution) {
+            case Resolution.Resolved(ClusterSpec spec) ->
+                unusableUser(spec).or(() -> MemoryRisk.refusal(spec, declaration, observation));
+            case Resolution.Unusable(String sentence) -> Optional.of(sentence);
+        };
+        Optional<String> ofTls = observation
+                .access()
+                .tls()
+                .map(AccessReport.Certificates::fault)
+                .orElseGet(
+                        () -> declaration
+                                .tlsSecret()
+                                .map(
+                                        _ ->
+                                                "spec.tls is set, but this program does not support TLS and will not run the cluster without it"));
+        return Stream.concat(ofSpec.stream(), ofTls.stream()).reduce((first, second) -> first + "; " + second);
     }
 
     /** Leaves out actions on pods that are gone while their servers still run. */

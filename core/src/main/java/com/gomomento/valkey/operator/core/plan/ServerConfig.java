@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -94,6 +95,19 @@ public final class ServerConfig {
             "protected-mode", "no",
             "daemonize", "no"));
 
+    /** Servers redirect clients to names, because certificates cover no addresses of pods. */
+    private static final Map<String, String> TLS_ONLY = Map.of(
+            "port",
+            "0",
+            "tls-port",
+            Integer.toString(CLIENT_PORT),
+            "tls-cluster",
+            "yes",
+            "tls-replication",
+            "yes",
+            "cluster-preferred-endpoint-type",
+            "hostname");
+
     /** How servers copy their data, unless the user sets it. Servers take these at run time, too. */
     public static final SortedMap<String, String> COPY_DEFAULTS =
             Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(
@@ -146,6 +160,7 @@ public final class ServerConfig {
      *       wait for an election.
      *   <li>A slot migration may end with a short pause while some writes are still on their way. Otherwise it would need a pause
      *       by chance, and might never end.
+     *   <li>With TLS, the plain port stays closed.
      * </ol>
      */
     public static List<String> arguments(ClusterSpec spec) {
@@ -167,6 +182,11 @@ public final class ServerConfig {
             ofV9.keySet().removeAll(users.keySet());
             directives.putAll(ofV9);
         }
+        spec.endpoint().tls().ifPresent(tls -> {
+            directives.putAll(TLS_ONLY);
+            directives.putAll(TlsFiles.directives(""));
+            directives.put("tls-auth-clients", tls.clientAuth().directive());
+        });
         return directives.entrySet().stream()
                 .flatMap(directive -> Stream.of(("--" + directive.getKey() + " " + directive.getValue()).split(" ")))
                 .toList();
@@ -324,14 +344,16 @@ public final class ServerConfig {
      * <ol>
      *   <li>the version that its image is said to hold, from which its arguments follow;
      *   <li>the spread over zones;
-     *   <li>the user's annotations, by which other programs may change the pod.
+     *   <li>the user's annotations, by which other programs may change the pod;
+     *   <li>the TLS Secret.
      * </ol>
      */
     public static Fingerprint origin(ClusterSpec spec) {
         return Fingerprint.of(
                 spec.server().version().toString(),
                 spec.placement().zoneSpread().name(),
-                spec.podAnnotations().toString());
+                spec.podAnnotations()
+                        + spec.endpoint().tlsSecret().map(Fingerprint::hex).orElse(""));
     }
 
     private static String inFull(Toleration toleration) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.port;
 
+import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -40,6 +41,21 @@ public interface KubernetesPort {
     default List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         ActionResult refusal = new ActionResult.Rejected("this Kubernetes can't resize a running pod");
         return Collections.nCopies(resizes.size(), refusal);
+    }
+
+    /**
+     * Reads the cluster, everything that it refers to and its own Secrets past all caches, so that {@link #observe} shows them as they
+     * are. This is asked before users or certificates are changed: old news could let a revoked password in again.
+     *
+     * @return false if something could not be read
+     */
+    default boolean refresh(ClusterDeclaration cluster) {
+        return true;
+    }
+
+    /** Writes one of the cluster's own Secrets. An adapter that does not override this has neither TLS nor new internal passwords. */
+    default ActionResult write(ClusterDeclaration owner, SecretWrite write) {
+        return new ActionResult.Rejected("this Kubernetes adapter can't do that");
     }
 
     /**

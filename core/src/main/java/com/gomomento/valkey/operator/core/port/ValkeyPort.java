@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.port;
 
+import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -62,6 +63,16 @@ public interface ValkeyPort {
         return Optional.empty();
     }
 
+    /** Returns the means to change users on running servers. Without them, only new pods get changed users. */
+    default Optional<UsersPort> users() {
+        return Optional.empty();
+    }
+
+    /** Returns the means for TLS. Without them, a cluster with {@code spec.tls} is Invalid. */
+    default Optional<TlsPort> tls() {
+        return Optional.empty();
+    }
+
     /**
      * How to reach one member's server.
      *
@@ -70,13 +81,25 @@ public interface ValkeyPort {
      * @param port port for clients
      * @param password password of the operator's internal user
      * @param directives names of the directives whose current values an observation must report
+     * @param tls how to verify the server; empty for plain text
      */
-    record Target(NodeName name, String ip, int port, SecretText password, SortedSet<String> directives) {
+    record Target(
+            NodeName name,
+            String ip,
+            int port,
+            SecretText password,
+            SortedSet<String> directives,
+            Optional<Trust> tls) {
         /** Refuses a blank address and ports outside 1 to 65535. */
         public Target {
             directives = Collections.unmodifiableSortedSet(new TreeSet<>(directives));
             Check.notBlank("ip", ip);
             Check.that(port >= 1 && port <= 65535, "port is " + port + ", allowed is 1 to 65535");
+        }
+
+        /** Creates a target that speaks plain text. */
+        public Target(NodeName name, String ip, int port, SecretText password, SortedSet<String> directives) {
+            this(name, ip, port, password, directives, Optional.empty());
         }
 
         /** Creates a target that is not asked for any directive. */
@@ -86,7 +109,7 @@ public interface ValkeyPort {
 
         /** Returns how to reach another member of the same cluster. */
         public Target at(NodeName member, String address) {
-            return new Target(member, address, port, password);
+            return new Target(member, address, port, password, new TreeSet<>(), tls);
         }
     }
 }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
+import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
 /** The log line for each action that has changed something. Users' alerts match on these messages. */
 final class ActionJournal {
 
+    static final String ACL = "operator.controller.acl";
+    static final String TLS = "operator.controller.tls";
     static final String FAILOVER = "operator.controller.failover";
     private static final String CONTROLLER = "operator.controller";
     private static final String BOOTSTRAP = "operator.controller.bootstrap";
@@ -39,6 +42,16 @@ final class ActionJournal {
                         "memory",
                         resize.memory());
             case ValkeyAction command -> Optional.of(ofCommand(key, command));
+        };
+    }
+
+    /** Returns the line for a write to a Secret. */
+    static Journal.Entry entry(ClusterKey key, SecretWrite write) {
+        return switch (write) {
+            case SecretWrite.BeginRotation _ -> of(key, ACL, "rotating passwords of internal users");
+            case SecretWrite.SwitchCredentials _ -> of(key, ACL, "logging in with new passwords of internal users");
+            case SecretWrite.EndRotation _ -> of(key, ACL, "revoking old passwords of internal users");
+            case SecretWrite.MountCertificates _ -> of(key, TLS, "writing TLS files");
         };
     }
 
@@ -67,7 +80,7 @@ final class ActionJournal {
             case KubernetesAction.ApplyService ignored -> line(key, CONTROLLER, "creating headless Service");
             case KubernetesAction.ApplyServerConfig ignored -> line(key, CONTROLLER, "writing server configuration");
             case KubernetesAction.CreateCredentials ignored -> line(key, CONTROLLER, "creating credentials Secret");
-            case KubernetesAction.ApplyAclFile ignored -> line(key, "operator.controller.acl", "writing ACL file");
+            case KubernetesAction.ApplyAclFile ignored -> line(key, ACL, "writing ACL file");
             case KubernetesAction.ApplyDisruptionBudget budget ->
                 line(key, CONTROLLER, "writing PodDisruptionBudget", "min_available", budget.minAvailable());
             case KubernetesAction.CreateMember member ->

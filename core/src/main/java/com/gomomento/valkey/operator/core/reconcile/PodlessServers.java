@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
+import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
@@ -29,6 +30,7 @@ final class PodlessServers {
     static SortedMap<NodeName, NodeReport> ask(
             ValkeyPort valkey,
             SortedMap<NodeName, ValkeyPort.Target> targets,
+            Optional<Trust> tls,
             KubernetesView view,
             SortedMap<NodeName, Ledger.End> endings) {
         SortedMap<NodeName, NodeReport> reports = valkey.observe(List.copyOf(targets.values()));
@@ -36,6 +38,8 @@ final class PodlessServers {
         if (suspects.isEmpty()) {
             return reports;
         }
+        suspects.replaceAll((name, plain) ->
+                new ValkeyPort.Target(name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls));
         SortedMap<NodeName, NodeReport> all = new TreeMap<>(reports);
         valkey.observe(List.copyOf(suspects.values())).forEach((name, report) -> {
             if (mayBeThere(Objects.requireNonNull(view.records().get(name)), report)) {

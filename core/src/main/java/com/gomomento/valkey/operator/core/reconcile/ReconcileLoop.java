@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
+import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
@@ -7,21 +8,17 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.observe.Credentials;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
-import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
-import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -31,14 +28,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -58,11 +52,6 @@ public final class ReconcileLoop {
     private static final Duration AFTER_NO_OP = Duration.ofMillis(250);
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
-
-    /**
-     * After this much silence, a server that was told to end is asked less often. The planner believes in its silence earlier.
-     */
-    private static final Duration SILENT = Duration.ofSeconds(15);
 
     private final KubernetesPort kubernetes;
     private final ValkeyPort valkey;
@@ -145,7 +134,8 @@ public final class ReconcileLoop {
                 UrgentFailovers.letGo(valkey, key);
                 yield new Outcome(ledger, UNDECODABLE_POLL, false);
             }
-            case KubernetesPort.Present present -> step(present, ledger, now, clock);
+            case KubernetesPort.Present present ->
+                step(present, ledger.of(present.declaration().uid(), now), now, clock);
         };
     }
 
@@ -153,20 +143,26 @@ public final class ReconcileLoop {
         ClusterDeclaration declaration = present.declaration();
         Resolution resolution = SpecResolver.resolve(declaration, present.catalog(), defaultZoneSpread);
         Optional<ClusterSpec> spec = usableSpec(resolution, ledger);
-        SortedMap<NodeName, ValkeyPort.Target> targets = targets(present.view(), spec, ledger, now);
+        Optional<Trust> tls = TlsStep.trust(present, ledger.access());
+        SortedMap<NodeName, ValkeyPort.Target> targets = Targets.of(present.view(), tls, spec, ledger, now);
         Context context = new Context(declaration.key(), targets, valkey, journal, clock);
         UrgentFailovers urgent = new UrgentFailovers(context, declaration.paused(), ledger);
         urgent.handOver(present.view());
-        Observation observation =
-                new Observation(present.view(), PodlessServers.ask(valkey, targets, present.view(), ledger.endings()));
-        urgent.watch(observation);
-        Ledger informed = SlotSurvey.ask(valkey, targets, observation.reports(), spec, urgent.noted());
+        SortedMap<NodeName, NodeReport> reports =
+                PodlessServers.ask(valkey, targets, tls, present.view(), ledger.endings());
+        urgent.watch(new Observation(present.view(), reports));
+        Instant observed = clock.instant();
+        AccessStep.Result access =
+                new AccessStep(context, kubernetes, present, reports, urgent.noted()).run(resolution);
+        Duration delay = Duration.between(observed, clock.instant());
+        Observation observation = new Observation(present.view(), reports, access.report());
+        Ledger informed = SlotSurvey.ask(valkey, targets, reports, spec, access.ledger());
         Plan plan = planning.plan(declaration, resolution, observation, present.published(), informed, now);
         plan.events().forEach(journal::record);
         // Once a loss of data has been dealt with, nothing shows it any more. So it is published first. If that
         // fails, nothing is done.
         boolean tellFirst = !plan.status().loss().equals(present.published().flatMap(ClusterStatus::loss));
-        Instant planned = clock.instant();
+        Instant planned = clock.instant().minus(delay);
         boolean goOn = !tellFirst || publish(declaration, present.published(), plan.status());
         Results results = goOn
                 ? execute(declaration, plan, observation, targets, () -> Duration.between(planned, clock.instant()))
@@ -204,47 +200,6 @@ public final class ReconcileLoop {
             case Resolution.Resolved(ClusterSpec spec) -> Optional.of(spec);
             case Resolution.Unusable ignored -> ledger.lastGood();
         };
-    }
-
-    private static SortedMap<NodeName, ValkeyPort.Target> targets(
-            KubernetesView view, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
-        SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
-        // Most pods note the same directives, so each text is read once.
-        Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
-        Optional<Credentials> credentials = view.credentials();
-        if (credentials.isPresent()) {
-            for (PodView pod : view.pods().values()) {
-                boolean runs =
-                        pod.phase() == PodView.Phase.RUNNING && !(pod.terminating() && canBeSkipped(pod, ledger, now));
-                if (runs && pod.ip().isPresent()) {
-                    targets.put(
-                            pod.name(),
-                            new ValkeyPort.Target(
-                                    pod.name(),
-                                    pod.ip().get(),
-                                    ServerConfig.CLIENT_PORT,
-                                    credentials.get().operator(),
-                                    directives.computeIfAbsent(
-                                            Optional.ofNullable(
-                                                    pod.annotations().get(Markers.DIRECTIVES)),
-                                            _ -> ServerConfig.directivesOf(pod, spec))));
-                }
-            }
-        }
-        return targets;
-    }
-
-    /**
-     * True if a pod that was told to end is not asked now, because waiting for its answer would hold up the rest. It is not asked
-     * before its deadline. If the kubelet is stuck or cut off, the server may live on after that. So it is asked until it has
-     * been silent for 15 s, and then with each heartbeat.
-     */
-    private static boolean canBeSkipped(PodView pod, Ledger ledger, Instant now) {
-        Instant silence = ledger.silentSince().getOrDefault(pod.name(), now);
-        boolean mayEnd = pod.deadline().filter(now::isBefore).isPresent();
-        boolean silent =
-                !silence.plus(SILENT).isAfter(now) && ledger.nextHeartbeat().isAfter(now);
-        return mayEnd || silent;
     }
 
     private record Results(SequencedMap<Action, ActionResult> byAction) {

@@ -91,7 +91,7 @@ class AccessRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a b", "a\nuser x on nopass ~* +@all", "caché:*", "a)"})
+    @ValueSource(strings = {"a b", "a\nuser x on nopass ~* +@all", "a\u00a0b", "a)"})
     void refusesAPatternThatWouldBreakOutOfItsToken(String pattern) {
         world.role("readers", new AccessRole(List.of(), List.of()));
         world.acl = List.of(user(

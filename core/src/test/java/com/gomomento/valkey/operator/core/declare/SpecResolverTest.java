@@ -284,16 +284,6 @@ class SpecResolverTest {
                                 + " case");
     }
 
-    @Test
-    void refusesTlsRatherThanRunInPlainText() {
-        world.tlsSecret = Optional.of("orders-tls");
-
-        assertThat(sentence())
-                .isEqualTo(
-                        "spec.tls is set, but this version of the operator does not support TLS yet and will not run the"
-                                + " cluster without it");
-    }
-
     @ParameterizedTest
     @CsvSource({"0, 'spec.shards is 0, allowed is 1 to 16384'", "16385, 'spec.shards is 16385, allowed is 1 to 16384'"})
     void refusesShardsThatSlotsCannotBeDividedBy(int shards, String sentence) {
@@ -365,14 +355,14 @@ class SpecResolverTest {
     void tellsAllProblemsAtOnceButNotEndlessly() {
         world.shards = 0;
         world.replicasPerShard = -1;
-        world.tlsSecret = Optional.of("t");
+
         world.configRef = "gone";
         world.acl = List.of(user("a", new Permission("r1", List.of(), List.of())), user("b c"), user("d e"));
 
         assertThat(sentence())
-                .startsWith("spec.tls is set")
-                .contains("; spec.shards is 0", "; spec.replicasPerShard is -1", "; spec.configRef is 'gone'")
-                .endsWith("; and 2 more");
+                .startsWith("spec.shards is 0")
+                .contains("; spec.replicasPerShard is -1", "; spec.configRef is 'gone'")
+                .endsWith("; and 1 more");
     }
 
     private static UserDeclaration user(String name, Permission... permissions) {

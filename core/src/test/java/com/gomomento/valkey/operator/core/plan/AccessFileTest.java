@@ -32,20 +32,20 @@ class AccessFileTest {
     void closesTheDefaultUserWithAnAcl() {
         assertThat(lines(new AclUser("app", List.of(HASH_A), List.of("+@read ~cache:*"))))
                 .contains("user default off")
-                .contains("user app on #" + HASH_A + " resetkeys resetchannels -@all (+@read ~cache:*)");
+                .contains("user app on #" + HASH_A + " resetkeys resetchannels -@all +@read ~cache:*");
     }
 
     @Test
     void leavesTheDefaultUserToTheAclThatListsIt() {
         assertThat(lines(new AclUser("default", List.of(HASH_A), List.of("+ping"))))
                 .filteredOn(line -> line.startsWith("user default"))
-                .containsExactly("user default on #" + HASH_A + " resetkeys resetchannels -@all (+ping)");
+                .containsExactly("user default on #" + HASH_A + " resetkeys resetchannels -@all +ping");
     }
 
     @Test
     void keepsPermissionsApart() {
         assertThat(lines(new AclUser("app", List.of(), List.of("+@read ~a:*", "+@write ~b:*", " "))))
-                .contains("user app on resetkeys resetchannels -@all (+@read ~a:*) (+@write ~b:*)");
+                .contains("user app on resetkeys resetchannels -@all +@read ~a:* (resetchannels +@write ~b:*)");
     }
 
     @Test

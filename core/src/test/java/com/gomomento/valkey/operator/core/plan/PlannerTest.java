@@ -7,6 +7,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.primaryLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -400,5 +402,31 @@ class PlannerTest {
                 .hasSize(1);
         scene.unusable = Optional.of("ValkeyImage 'valkey-9-1' does not exist");
         assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).isEmpty();
+    }
+
+    @Test
+    void aProgramWithoutTlsRefusesItRatherThanRunInPlainText() {
+        Scene.Input input = Scene.of(1, 0).input();
+        ClusterDeclaration secured = new ClusterDeclaration(
+                Scene.KEY,
+                "uid-1",
+                1,
+                false,
+                Optional.empty(),
+                "config",
+                1,
+                0,
+                List.of(),
+                Optional.of("tls"),
+                List.of(),
+                Optional.empty(),
+                new TreeMap<>(),
+                List.of(),
+                new TreeMap<>(),
+                false);
+        Plan plan = Planner.plan(
+                secured, input.resolution(), input.observation(), input.published(), input.ledger(), input.now());
+        assertThat(plan.actions()).isEmpty();
+        assertThat(plan.status().message()).contains("does not support TLS");
     }
 }

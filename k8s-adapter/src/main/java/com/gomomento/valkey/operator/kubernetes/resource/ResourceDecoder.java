@@ -4,9 +4,11 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -113,7 +115,12 @@ public final class ResourceDecoder {
                         .map(ResourceDecoder::readToleration)
                         .toList(),
                 spec.textMap("podAnnotations"),
-                spec.flag("paused"));
+                spec.flag("paused"),
+                new Tls(
+                        spec.object("tls").word("clientAuth", Words.CLIENT_AUTH).orElse(Tls.ClientAuth.NONE),
+                        spec.object("tls").flag("certificateUsers")),
+                "",
+                Endpoint.PLAIN.dnsDomain());
     }
 
     /**
@@ -142,7 +149,12 @@ public final class ResourceDecoder {
                                                         .orElse(UserDeclaration.KeyAccess.READWRITE)))
                                         .toList(),
                                 permission.texts("channels")))
-                        .toList());
+                        .toList(),
+                user.objects("passwordSecretRefs").stream()
+                        .map(secret -> new UserDeclaration.SecretKey(
+                                secret.requiredText("name"), secret.text("key").orElse("password")))
+                        .toList(),
+                !user.has("enabled") || user.flag("enabled"));
     }
 
     private static Toleration readToleration(Fields toleration) {

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,6 +19,8 @@ final class Words {
     static final SortedMap<String, Lifecycle> LIFECYCLES = words(Lifecycle.values(), Lifecycle::word);
     static final SortedMap<String, Role> ROLES = words(Role.values(), Role::word);
     static final SortedMap<String, KeyAccess> KEY_ACCESS = words(KeyAccess.values(), KeyAccess::word);
+    static final SortedMap<String, Tls.ClientAuth> CLIENT_AUTH = words(Tls.ClientAuth.values(), Tls.ClientAuth::word);
+
     static final SortedMap<String, ZoneSpread> ZONE_SPREAD = words(ZoneSpread.values(), ZoneSpread::word);
 
     /** The words for an ACL rule that allows (true) or denies (false). */

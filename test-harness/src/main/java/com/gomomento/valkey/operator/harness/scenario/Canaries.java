@@ -16,10 +16,10 @@ public final class Canaries {
     private static final int COUNT = 3_000;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    private final Supplier<List<String>> seeds;
+    private final Supplier<ClusterClient> clients;
 
-    Canaries(Supplier<List<String>> seeds) {
-        this.seeds = seeds;
+    Canaries(Supplier<ClusterClient> clients) {
+        this.clients = clients;
     }
 
     /** Writes all of them. */
@@ -28,7 +28,7 @@ public final class Canaries {
         for (int i = 0; i < COUNT; i++) {
             commands.put(key(i), List.of("SET", key(i), value(i)));
         }
-        try (ClusterClient client = new ClusterClient(seeds)) {
+        try (ClusterClient client = clients.get()) {
             client.callAll(PATIENCE, commands).forEach((key, reply) -> {
                 if (reply instanceof Reply.Failure(String error)) {
                     throw new ScenarioFailure("canary " + key + " could not be written: " + error);
@@ -51,7 +51,7 @@ public final class Canaries {
             }
         }
         List<String> problems = new ArrayList<>();
-        try (ClusterClient client = new ClusterClient(seeds)) {
+        try (ClusterClient client = clients.get()) {
             client.callAll(PATIENCE, commands).forEach((key, reply) -> {
                 switch (reply) {
                     case Reply.Text(String value) when value.equals(expected.get(key)) -> {}

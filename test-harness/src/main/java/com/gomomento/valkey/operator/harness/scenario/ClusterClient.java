@@ -24,11 +24,17 @@ public final class ClusterClient implements AutoCloseable {
     private final Supplier<List<String>> seeds;
     private final Map<String, RespConnection> connections = new HashMap<>();
     private final Map<Integer, String> addresses = new HashMap<>();
+    private final Door door;
     private String answeredBy = "";
 
     /** A client that finds the cluster through any of {@code seeds}, addresses without port. */
     public ClusterClient(Supplier<List<String>> seeds) {
+        this(seeds, Door.USUAL);
+    }
+
+    ClusterClient(Supplier<List<String>> seeds, Door door) {
         this.seeds = seeds;
+        this.door = door;
     }
 
     /**
@@ -205,7 +211,7 @@ public final class ClusterClient implements AutoCloseable {
     private RespConnection connection(String address) throws IOException {
         RespConnection open = connections.get(address);
         if (open == null) {
-            open = RespConnection.open(address, ANSWER);
+            open = RespConnection.open(address, door, ANSWER);
             connections.put(address, open);
         }
         return open;

@@ -9,9 +9,12 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
 /**
  * One connection to one valkey-server, speaking RESP2. Small on purpose and no relative of the operator's client: what the
@@ -38,7 +41,40 @@ public final class RespConnection implements AutoCloseable {
      * @param patience for the connection and then for each answer
      */
     public static RespConnection open(String host, Duration patience) throws IOException {
-        return open(host, PORT, patience);
+        return open(host, Door.USUAL, patience);
+    }
+
+    /** As {@link #open(String, Duration)}, with this login and encryption. The certificate must cover {@code host} if that is a name. */
+    public static RespConnection open(String host, Door door, Duration patience) throws IOException {
+        RespConnection connection = open(host, PORT, patience);
+        try {
+            if (door.tls().isPresent()) {
+                SSLSocket secure = (SSLSocket)
+                        door.tls().get().getSocketFactory().createSocket(connection.socket, host, PORT, true);
+                SSLParameters verifying = secure.getSSLParameters();
+                verifying.setEndpointIdentificationAlgorithm(host.contains(".svc.") ? "HTTPS" : "");
+                secure.setSSLParameters(verifying);
+                secure.startHandshake();
+                connection = new RespConnection(secure);
+            }
+            if (door.login().isPresent()
+                    && connection.call(
+                                    "AUTH",
+                                    door.login().get().user(),
+                                    door.login().get().password())
+                            instanceof Reply.Failure(String error)) {
+                throw new IOException(error);
+            }
+            return connection;
+        } catch (IOException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** The certificate that the server showed. */
+    public X509Certificate certificate() throws IOException {
+        return (X509Certificate) ((SSLSocket) socket).getSession().getPeerCertificates()[0];
     }
 
     /** As {@link #open(String, Duration)}, at another port. */

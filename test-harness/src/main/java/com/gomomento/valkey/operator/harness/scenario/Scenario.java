@@ -4,11 +4,13 @@ import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -111,6 +113,35 @@ public final class Scenario implements AutoCloseable {
         return isMade(ValkeyKind.CONFIG, name) ? name : config("plain", image(SERVER_VERSION), Map.of());
     }
 
+    /** The name of a ValkeyRole that allows every command, made at its first use. */
+    public String fullRole() {
+        String name = namespace + "-all";
+        return isMade(ValkeyKind.ROLE, name)
+                ? name
+                : make(ValkeyKind.ROLE, name, Map.of("categories", List.of(Map.of("name", "all", "access", "allow"))));
+    }
+
+    /** Makes a Secret, or sets these keys of it. */
+    public void secret(String name, Map<String, String> data) {
+        history.note("write Secret " + name + " " + data.keySet());
+        bench.client()
+                .resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .withNamespace(namespace)
+                        .endMetadata()
+                        .withStringData(data)
+                        .build())
+                .forceConflicts()
+                .serverSideApply();
+    }
+
+    /** Deletes a Secret. */
+    public void deleteSecret(String name) {
+        history.note("delete Secret " + name);
+        bench.client().secrets().inNamespace(namespace).withName(name).delete();
+    }
+
     /** Makes a ValkeyConfig; returns its name. */
     public String config(String suffix, String imageRef, Map<String, Object> directives) {
         return make(ValkeyKind.CONFIG, namespace + "-" + suffix, Manifests.config(imageRef, directives));
@@ -124,7 +155,11 @@ public final class Scenario implements AutoCloseable {
 
     /** Makes a cluster-wide object that goes with the scenario; returns its name. */
     public String make(ValkeyKind kind, String name, Map<String, Object> spec) {
-        GenericKubernetesResource object = Manifests.object(kind, "", name, spec);
+        Map<String, Object> whole = new HashMap<>(spec);
+        if (kind == ValkeyKind.CONFIG && Door.USUAL.login().isPresent()) {
+            whole.putIfAbsent("acl", List.of(Door.TESTER.binding(fullRole(), "*")));
+        }
+        GenericKubernetesResource object = Manifests.object(kind, "", name, whole);
         history.note("create " + kind.kind() + " " + name + " " + spec);
         bench.client()
                 .genericKubernetesResources(Manifests.context(kind))

@@ -46,6 +46,7 @@ public final class SecretScan {
         for (Secret secret :
                 bench.client().secrets().inNamespace(namespace).list().getItems()) {
             if (secret.getMetadata().getName().endsWith(CREDENTIALS_SUFFIX) && secret.getData() != null) {
+                secret.getData().keySet().removeIf(key -> !key.endsWith("-password"));
                 secret.getData()
                         .forEach((key, value) -> scan.password(
                                 secret.getMetadata().getName() + "/" + key,

@@ -42,13 +42,8 @@ public record ServerView(
      *
      * @throws IOException if it does not answer within 3 s
      */
-    public static ServerView ask(String pod, String ip, Optional<Login> login) throws IOException {
-        try (RespConnection connection = RespConnection.open(ip, DEADLINE)) {
-            if (login.isPresent()) {
-                connection
-                        .call("AUTH", login.get().user(), login.get().password())
-                        .text();
-            }
+    public static ServerView ask(String pod, String ip, Door door) throws IOException {
+        try (RespConnection connection = RespConnection.open(ip, door, DEADLINE)) {
             List<Reply> replies = connection.pipeline(List.of(
                     List.of("CLUSTER", "MYID"),
                     List.of("CLUSTER", "NODES"),

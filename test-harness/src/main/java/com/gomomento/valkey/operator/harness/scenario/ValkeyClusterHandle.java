@@ -32,12 +32,19 @@ public final class ValkeyClusterHandle {
     private final History history;
     private final String namespace;
     private final String name;
+    private Door door = Door.USUAL;
 
     ValkeyClusterHandle(KubernetesClient client, History history, String namespace, String name) {
         this.client = client;
         this.history = history;
         this.namespace = namespace;
         this.name = name;
+    }
+
+    /** Lets its checks and clients get in this way from now on. */
+    public ValkeyClusterHandle through(Door other) {
+        door = other;
+        return this;
     }
 
     /** Its name. */
@@ -150,10 +157,10 @@ public final class ValkeyClusterHandle {
         return views;
     }
 
-    private static ServerView ask(Pod pod, Optional<ServerView.Login> login) {
+    private ServerView ask(Pod pod, Optional<ServerView.Login> login) {
         String podName = pod.getMetadata().getName();
         try {
-            return ServerView.ask(podName, pod.getStatus().getPodIP(), login);
+            return ServerView.ask(podName, pod.getStatus().getPodIP(), new Door(login.or(door::login), door.tls()));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     new IOException("pod " + podName + " does not answer: " + e.getMessage(), e));
@@ -224,12 +231,13 @@ public final class ValkeyClusterHandle {
 
     /** As {@link #startWriter()}, for when the API server can't be asked for addresses. */
     public Writer startWriter(Supplier<List<String>> addresses) {
-        return new Writer(addresses, line -> history.note("clients of " + name + ": " + line));
+        return new Writer(
+                () -> new ClusterClient(addresses, door), line -> history.note("clients of " + name + ": " + line));
     }
 
     /** Writes the canaries, which are checked later. */
     public Canaries writeCanaries() {
-        Canaries canaries = new Canaries(this::addresses);
+        Canaries canaries = new Canaries(() -> new ClusterClient(this::addresses, door));
         canaries.write();
         return canaries;
     }

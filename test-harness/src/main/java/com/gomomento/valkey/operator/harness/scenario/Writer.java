@@ -30,7 +30,7 @@ public final class Writer implements AutoCloseable {
     /** Clients notice it, and no planned handover takes as long. */
     private static final Duration GAP = Duration.ofSeconds(1);
 
-    private final Supplier<List<String>> seeds;
+    private final Supplier<ClusterClient> clients;
     private final Consumer<String> diary;
     private final SortedMap<String, List<Acknowledged>> ledger = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
@@ -43,11 +43,11 @@ public final class Writer implements AutoCloseable {
     /**
      * Begins at once.
      *
-     * @param seeds addresses through which the cluster is found
+     * @param clients makes clients of the cluster
      * @param diary is told whenever clients had to wait for long
      */
-    Writer(Supplier<List<String>> seeds, Consumer<String> diary) {
-        this.seeds = seeds;
+    Writer(Supplier<ClusterClient> clients, Consumer<String> diary) {
+        this.clients = clients;
         this.diary = diary;
         this.thread = Thread.ofVirtual().name("writer").start(this::write);
     }
@@ -64,7 +64,7 @@ public final class Writer implements AutoCloseable {
     private void write() {
         // So that a later writer to the same cluster begins above all that this one wrote.
         long counter = System.currentTimeMillis();
-        try (ClusterClient client = new ClusterClient(seeds)) {
+        try (ClusterClient client = clients.get()) {
             while (!stopped) {
                 counter++;
                 String key = "ledger:" + counter % KEYS;
@@ -151,7 +151,7 @@ public final class Writer implements AutoCloseable {
      */
     public synchronized List<String> lost(Predicate<Acknowledged> excused) throws IOException {
         List<String> lost = new ArrayList<>();
-        try (ClusterClient client = new ClusterClient(seeds)) {
+        try (ClusterClient client = clients.get()) {
             for (var entry : ledger.entrySet()) {
                 Optional<Acknowledged> last =
                         entry.getValue().stream().filter(excused.negate()).reduce((_, later) -> later);

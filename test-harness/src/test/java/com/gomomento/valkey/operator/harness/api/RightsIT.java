@@ -35,6 +35,7 @@ class RightsIT {
                     "valkeyclusters.valkey.gomomento.com get",
                     "reads past the mirror before a write that must not rest on old news"),
             Map.entry("valkeynodes.valkey.gomomento.com get", "reads past the mirror after a conflict"),
+            Map.entry("secrets delete", "only a rotation of the internal passwords, which UsersIT makes"),
             Map.entry("pods get", "reads past the mirror after a conflict"),
             Map.entry("services get", "reads past the mirror after a conflict"),
             Map.entry("secrets get", "reads past the mirror after a conflict"),

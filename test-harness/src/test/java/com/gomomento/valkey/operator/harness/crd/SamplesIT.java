@@ -78,16 +78,16 @@ class SamplesIT {
     }
 
     @Test
-    void resolvesTheSecuredClusterButForTls() throws IOException {
+    void resolvesTheSecuredCluster() throws IOException {
         List<GenericKubernetesResource> objects = new ArrayList<>();
         for (String file : List.of("image.yaml", "config.yaml", "role.yaml", "cluster-secured.yaml")) {
             objects.addAll(objects(FOLDER.resolve(file)));
         }
 
         assertThat(resolve(objects))
-                .isEqualTo(new Resolution.Unusable(
-                        "spec.tls is set, but this version of the operator does not support TLS yet and will not run the"
-                                + " cluster without it"));
+                .isInstanceOfSatisfying(
+                        Resolution.Resolved.class,
+                        resolved -> assertThat(resolved.spec().endpoint().tls()).isPresent());
     }
 
     /** Resolves the one cluster among {@code objects}, each as the server would store it. */

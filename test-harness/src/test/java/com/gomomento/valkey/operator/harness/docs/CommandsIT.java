@@ -199,7 +199,8 @@ class CommandsIT {
         String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", here)
-                .directory(Pages.ROOT.toFile())
+                // Keys and certificates stay out of the checkout.
+                .directory((command.matches(".*\\.key\\b.*") ? folder : Pages.ROOT).toFile())
                 .redirectInput(command.startsWith("jq ") ? folder.resolve("log").toFile() : new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -222,6 +223,17 @@ class CommandsIT {
     /** The pages' commands change the operator's environment and leave a sample behind. */
     private static void restore(Scenario scenario) {
         scenario.bench().kubectl().run("delete", "--ignore-not-found", "-f", sample().toString());
+        scenario.bench()
+                .kubectl()
+                .run(
+                        "delete",
+                        "--ignore-not-found",
+                        "-n",
+                        "default",
+                        "valkeycluster/secure",
+                        "job/secure-benchmark",
+                        "secret/secure-tls",
+                        "secret/shop-password");
         scenario.bench().client().namespaces().withName("my-app").delete();
         scenario.bench()
                 .kubectl()

@@ -23,7 +23,7 @@ class FieldsTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** Their own fields are explained once they have an effect, or by Kubernetes. */
-    private static final Set<String> WITHOUT_PARTS = Set.of("tls", "autoscaling", "tolerations");
+    private static final Set<String> WITHOUT_PARTS = Set.of("autoscaling", "tolerations");
 
     @Test
     void everyFieldIsExplained() throws IOException {

@@ -30,6 +30,8 @@ class MessagesTest {
     private static final String COMMAND = "./dev maven -q -pl test-harness -am test -Dtest=MessagesTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jvm.args=-Dtranscripts.write=true";
     private static final Path CORE = Pages.ROOT.resolve("core/src/main/java/com/gomomento/valkey/operator/core");
+    private static final Path EXAMINER =
+            Pages.ROOT.resolve("valkey-adapter/src/main/java/com/gomomento/valkey/operator/valkey/Examiner.java");
     private static final Path PLANS = Pages.ROOT.resolve("core/src/test/resources/plans");
 
     /** What varies, and the end of a sentence. */
@@ -207,8 +209,8 @@ class MessagesTest {
     /** All texts of a statement make one message. */
     private static List<Message> inCode() {
         Map<String, Message> messages = new LinkedHashMap<>();
-        Stream.of("plan", "declare")
-                .flatMap(part -> SourceTexts.below(CORE.resolve(part)).stream())
+        Stream.of(CORE.resolve("plan"), CORE.resolve("declare"), CORE.resolve("access"), EXAMINER)
+                .flatMap(part -> SourceTexts.below(part).stream())
                 .filter(MessagesTest::isSeen)
                 .forEach(text -> messages.merge(
                         text.statement(),

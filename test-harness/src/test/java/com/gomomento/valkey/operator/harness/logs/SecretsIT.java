@@ -3,6 +3,9 @@ package com.gomomento.valkey.operator.harness.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.harness.scenario.Authority;
+import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.OperatorLog;
@@ -13,15 +16,17 @@ import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.SecretScan;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
-import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** At {@code RUST_LOG=trace} no secret is logged, though the HTTP client could print whole answers of the API server. */
 @ScenarioTest
@@ -37,7 +42,12 @@ class SecretsIT {
     private static final String USER_HASH = "58fc9c195fc7fe4bba8f292f15985454439a88aef52c47a8db57a74477b885c3";
 
     @Test
-    void areNowhereButInSecretsAndMountedFiles(Scenario scenario) throws IOException {
+    void areNowhereButInSecretsAndMountedFiles(Scenario scenario, @TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        TlsFiles files =
+                Authority.root(folder).issue("shop." + scenario.namespace() + ".svc.cluster.local", Duration.ofDays(1));
+        scenario.secret("shop-tls", files.data(""));
+        scenario.secret("shopper", Map.of("password", USER_PASSWORD));
         ValkeyClusterHandle cluster = securedCluster(scenario);
         Patience.untilNone(
                 FORMED,
@@ -46,10 +56,14 @@ class SecretsIT {
         SecretScan scan = SecretScan.of(scenario.bench(), scenario.namespace());
         assertThat(scan.needles()).as("two passwords, three forms each").isEqualTo(6);
         scan.password("the user's password", USER_PASSWORD).text("the user's hash", USER_HASH);
+        scan.password("the TLS key", files.key())
+                .text("a line of the TLS key", files.key().lines().toList().get(2));
 
         try (GuestOperator trace = GuestOperator.watching(scenario, "trace", Map.of("RUST_LOG", "trace"))) {
             trace.awaitRunning().awaitLine("active tick", NOTICED);
-            refuseTheOperator(cluster.livePods().getFirst());
+            scenario.secret("shop-tls", Map.of("tls.crt", files.key()));
+            cluster.awaitMessage("tls.crt is not a valid X.509 certificate", NOTICED);
+            refuseTheOperator(cluster.livePods().getFirst(), Door.OPEN.over(Authority.trusting(files.authorities())));
             cluster.awaitMessage("WRONGPASS", NOTICED);
             breakSecretsAndConfiguration(scenario, cluster);
             placeNowhere(scenario);
@@ -75,10 +89,7 @@ class SecretsIT {
     }
 
     private static ValkeyClusterHandle securedCluster(Scenario scenario) {
-        String role = scenario.make(
-                ValkeyKind.ROLE,
-                scenario.namespace() + "-all",
-                Map.of("categories", List.of(Map.of("name", "all", "access", "allow"))));
+        String role = scenario.fullRole();
         Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 1));
         spec.put(
                 "acl",
@@ -87,15 +98,18 @@ class SecretsIT {
                         USER,
                         "passwordHashes",
                         List.of(USER_HASH),
+                        "passwordSecretRefs",
+                        List.of(Map.of("name", "shopper")),
                         "permissions",
                         List.of(Map.of(
                                 "roleRef", role, "keys", List.of(Map.of("pattern", "*", "access", "readwrite")))))));
+        spec.put("tls", Map.of("secretRef", "shop-tls"));
         return scenario.handle("shop").create(spec);
     }
 
     /** The operator's password stops being right, and its open connections end. */
-    private static void refuseTheOperator(Pod pod) throws IOException {
-        try (RespConnection connection = RespConnection.open(pod.getStatus().getPodIP(), Duration.ofSeconds(5))) {
+    private static void refuseTheOperator(Pod pod, Door door) throws IOException {
+        try (RespConnection connection = RespConnection.open(pod.getStatus().getPodIP(), door, Duration.ofSeconds(5))) {
             for (List<String> command : List.of(
                     List.of("AUTH", USER, USER_PASSWORD),
                     List.of("ACL", "SETUSER", "_operator", "resetpass", ">another-password"),

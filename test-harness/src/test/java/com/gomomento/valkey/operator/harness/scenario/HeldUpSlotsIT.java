@@ -30,6 +30,8 @@ class HeldUpSlotsIT {
         Pod stays = cluster.member(0, true);
         Pod leaves = cluster.member(1, true);
         try (Writer writer = cluster.startWriter()) {
+            // The operator would set the rights back.
+            ask(stays, "ACL", "SETUSER", "_operator", "-acl");
             ask(stays, "ACL", "SETUSER", "_replication", "-cluster");
             cluster.patch(Map.of("shards", 1));
             ClusterView told = cluster.awaitMessage("slots could not be moved from", TELLING);

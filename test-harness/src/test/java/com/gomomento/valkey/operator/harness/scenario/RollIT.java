@@ -108,7 +108,8 @@ class RollIT {
                     () -> cluster.livePods().stream()
                             .filter(pod -> !pod.getMetadata().getName().equals(old) && Readiness.isPodReady(pod))
                             .findFirst());
-            ask(successor, "ACL", "SETUSER", "_operator", "-cluster|failover").text();
+            ask(successor, "ACL", "SETUSER", "_operator", "-cluster|failover", "-acl")
+                    .text();
             cluster.awaitMessage(
                     "could not failover to " + successor.getMetadata().getName(), FORMING);
             assertThat(cluster.member(0, true).getMetadata().getName()).isEqualTo(old);

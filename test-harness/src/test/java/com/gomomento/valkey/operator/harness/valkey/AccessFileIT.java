@@ -85,7 +85,7 @@ class AccessFileIT {
                         new String[] {"SET", "x", "y"},
                         new String[] {"FLUSHALL"},
                         new String[] {"EVAL", "return 1", "0"},
-                        new String[] {"ACL", "SETUSER", "x"},
+                        new String[] {"MONITOR"},
                         new String[] {"SHUTDOWN"},
                         new String[] {"KEYS", "*"})) {
                     assertThat(operator.call(refused)).as(refused[0]).startsWith("-NOPERM");

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.member;
 
+import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -45,6 +46,7 @@ import java.util.TreeSet;
  * @param moving node ids of both ends of every active slot migration and of every open slot
  * @param servedSlots slots that live owners say they serve
  * @param free slots to which no view gives an owner
+ * @param access how far users and certificates are in force
  */
 public record ObservedCluster(
         KubernetesView kubernetes,
@@ -65,7 +67,8 @@ public record ObservedCluster(
         Set<NodeId> followed,
         Set<NodeId> moving,
         SlotSet servedSlots,
-        SlotSet free) {
+        SlotSet free,
+        AccessReport access) {
 
     /** Returns the cluster that was just seen, with what the ledger remembers of it. */
     public static ObservedCluster of(
@@ -105,7 +108,8 @@ public record ObservedCluster(
                         .filter(Member::ownsSlots)
                         .map(Member::slots)
                         .toList()),
-                SlotSet.ALL.minus(SlotSet.union(believedOwners.values())));
+                SlotSet.ALL.minus(SlotSet.union(believedOwners.values())),
+                observation.access());
     }
 
     /**

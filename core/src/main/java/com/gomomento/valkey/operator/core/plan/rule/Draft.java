@@ -244,6 +244,13 @@ public final class Draft {
         }
     }
 
+    /** Writes a whole line to the journal, but only once until a heartbeat is due. */
+    public void tellOnce(Journal.Entry entry) {
+        if (said.put(entry.message() + " " + entry.fields(), "") == null) {
+            events.add(entry);
+        }
+    }
+
     /** Forgets what was logged, so that everything that is still true is logged again. */
     public void forgetWhatWasSaid() {
         said.clear();

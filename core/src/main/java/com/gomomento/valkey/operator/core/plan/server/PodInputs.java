@@ -23,7 +23,7 @@ import java.util.SortedMap;
  * @param directives the user's directives: which ones each server runs with, and how it gets to those of the spec
  * @param directivesForNew the directives that a new pod gets, as text for its annotation
  * @param accessFile the ACL file that servers start with; empty while its passwords are unknown
- * @param access fingerprint of the ACL file, as pods note it
+ * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
  */
 public record PodInputs(
@@ -57,7 +57,9 @@ public record PodInputs(
                 directives,
                 directivesForNew,
                 accessFile,
-                accessFile.map(file -> file.fingerprint().hex()),
+                accessFile
+                        .filter(_ -> cluster.access().users().isEmpty())
+                        .map(file -> file.fingerprint().hex()),
                 Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew));
     }
 

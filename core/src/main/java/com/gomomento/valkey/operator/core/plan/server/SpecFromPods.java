@@ -81,7 +81,8 @@ public final class SpecFromPods {
                         declaration.nodeSelector(),
                         declaration.tolerations()),
                 List.of(),
-                podAnnotations);
+                podAnnotations,
+                declaration.endpoint(Optional.empty()));
         // The declaration may have a newer placement than the pod.
         return AsMade.of(pod, spec);
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -88,7 +89,13 @@ public record Situation(
     public static Situation of(
             ClusterDeclaration declaration, ClusterSpec given, Basis basis, ObservedCluster cluster) {
         ClusterSpec spec = KeptDataShare.of(given, cluster);
-        PodInputs inputs = PodInputs.of(spec, accessFile(spec, basis, cluster.kubernetes()), cluster);
+        PodInputs inputs = PodInputs.of(
+                spec,
+                cluster.access()
+                        .users()
+                        .map(AccessReport.Users::file)
+                        .orElseGet(() -> accessFile(spec, basis, cluster.kubernetes())),
+                cluster);
         List<Member> misplaced = MisplacedPrimaries.of(cluster, spec.shards());
         Map<ShardId, Shard> shards = Shards.of(cluster, inputs, misplaced);
         boolean quorum = quorum(cluster, shards, misplaced);
@@ -181,7 +188,12 @@ public record Situation(
         KubernetesView kubernetes = cluster.kubernetes();
         return serverConfigInPlace()
                 && kubernetes.credentialsStored()
-                && kubernetes.aclFile().isPresent();
+                && kubernetes.aclFile().isPresent()
+                && (spec.endpoint().tls().isEmpty()
+                        || cluster.access()
+                                .tls()
+                                .filter(AccessReport.Certificates::mounted)
+                                .isPresent());
     }
 
     /** True if the stored {@code valkey.conf} is the current one. A pod that starts reads whatever is stored. */

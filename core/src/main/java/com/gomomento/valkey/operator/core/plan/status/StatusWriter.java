@@ -63,7 +63,8 @@ public final class StatusWriter {
                         message,
                         loss(situation, draft),
                         situation.deaths().memoryKills().message(),
-                        MemoryRisk.warning(situation.spec())),
+                        MemoryRisk.warning(situation.spec()),
+                        CertificateExpiry.of(situation)),
                 serving,
                 nodes,
                 ready,
@@ -138,8 +139,7 @@ public final class StatusWriter {
             Optional<ClusterStatus> published,
             List<ClusterStatus.Node> nodes,
             String problem) {
-        String endpoint = declaration.key().name() + "." + declaration.key().namespace() + ".svc.cluster.local:"
-                + ServerConfig.CLIENT_PORT;
+        String endpoint = declaration.host() + ":" + ServerConfig.CLIENT_PORT;
         boolean creating = published.filter(ClusterStatus::creating).isPresent();
         return new ClusterStatus(
                 ClusterState.INVALID,
@@ -151,7 +151,8 @@ public final class StatusWriter {
                         problem,
                         published.flatMap(ClusterStatus::loss),
                         published.flatMap(ClusterStatus::memoryKills),
-                        Optional.empty()),
+                        Optional.empty(),
+                        CertificateExpiry.of(published)),
                 published.map(ClusterStatus::shards).orElse(0),
                 nodes,
                 (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),
@@ -221,7 +222,8 @@ public final class StatusWriter {
             String message,
             Optional<String> loss,
             Optional<String> memoryKills,
-            Optional<String> memoryRisk) {
+            Optional<String> memoryRisk,
+            Optional<Condition> expiry) {
         String reason = state.word();
         // This tells a cluster that serves but was never Active from an empty one: see ClusterStatus.creating().
         ClusterState stage = state == ClusterState.CREATING ? ClusterState.UPDATING : state;
@@ -236,6 +238,7 @@ public final class StatusWriter {
                 sentence -> conditions.add(new Condition(ClusterStatus.OUT_OF_MEMORY, true, "NodeKilled", sentence)));
         memoryRisk.ifPresent(
                 sentence -> conditions.add(new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", sentence)));
+        expiry.ifPresent(conditions::add);
         return conditions;
     }
 

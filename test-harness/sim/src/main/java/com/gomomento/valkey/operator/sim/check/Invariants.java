@@ -38,7 +38,8 @@ public final class Invariants implements WriteListener {
                 new BootstrapOnce(truth),
                 new HonestStatus(truth),
                 new Secrecy(truth),
-                new RoomForCopies(truth));
+                new RoomForCopies(truth),
+                new UsersInForce(truth));
     }
 
     /** Returns the invariant that also hears which writes clients got acknowledged. */

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
+import com.gomomento.valkey.operator.sim.valkey.Acl;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What one operator knows of Kubernetes, kind by kind. Its watches and its own writes keep it up to date. */
 public final class Mirror {
 
     private static final long START_AT_MOST_MILLIS = 30;
+
+    /** The ValkeyRoles of every world. Each allows the command of its name. */
+    private static final SortedMap<String, Catalog.Entry<Catalog.AccessRole>> ROLES =
+            Check.sortedCopy(Stream.of("get", "set", Acl.TYPO)
+                    .collect(Collectors.toMap(
+                            command -> command,
+                            command -> new Catalog.Usable<>(new Catalog.AccessRole(
+                                    List.of(), List.of(new Catalog.AccessRule(command, true)))))));
 
     private final Map<Kind, KindMirror> mirrors = new EnumMap<>(Kind.class);
     private final Map<Kind, WatchFeed> feeds = new EnumMap<>(Kind.class);
@@ -112,7 +123,7 @@ public final class Mirror {
                 images.put(object.key().name(), new Catalog.Usable<>(image));
             }
         }
-        return new Catalog(configs, images, Check.sortedCopy(Map.of()));
+        return new Catalog(configs, images, ROLES);
     }
 
     private WatchFeed feed(Kind kind) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Kubernetes as the loop of one operator sees it. Reads come from the operator's mirror, and writes go to the API
@@ -36,6 +37,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final Mirror mirror;
     private final ActionRunner runner;
     private final Dice dice;
+    private final ApiClient client;
 
     /** Creates the port for the operator process with this {@code life}. */
     public SimKubernetesPort(
@@ -48,7 +50,8 @@ public final class SimKubernetesPort implements KubernetesPort {
             WriteListener writes) {
         this.mirror = mirror;
         this.dice = dice;
-        this.runner = new ActionRunner(new ApiClient(api, timeline, dice.split(), weather, life, writes), mirror);
+        this.client = new ApiClient(api, timeline, dice.split(), weather, life, writes);
+        this.runner = new ActionRunner(client, mirror);
     }
 
     @Override
@@ -76,6 +79,21 @@ public final class SimKubernetesPort implements KubernetesPort {
     @Override
     public List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         return resizes.stream().map(resize -> runner.resize(owner, resize)).toList();
+    }
+
+    @Override
+    public boolean refresh(ClusterDeclaration cluster) {
+        return Stream.of(
+                        ObjectKey.cluster(cluster.key()),
+                        ObjectKey.catalog(Kind.CONFIG, cluster.configRef()),
+                        ObjectKey.access(cluster.key()))
+                .allMatch(key -> {
+                    Reply reply = client.get(key);
+                    if (reply instanceof Reply.Found(Stored object)) {
+                        mirror.of(key.kind()).written(object);
+                    }
+                    return reply instanceof Reply.Found || reply instanceof Reply.NotFound;
+                });
     }
 
     @Override

@@ -18,6 +18,7 @@ public abstract sealed class ServerProcess permits Server {
 
     private Configuration configuration = new Configuration(new TreeMap<>());
     private Optional<SecretText> operatorPassword = Optional.empty();
+    private final Acl acl = new Acl();
     private boolean ended;
     private boolean frozen;
     private long stoppedAt = Peer.NEVER;
@@ -101,6 +102,11 @@ public abstract sealed class ServerProcess permits Server {
     /** {@code CONFIG SET}: applies all changes or none. */
     public Reply configSet(SortedMap<String, String> changes) {
         return answers() ? configuration.set(changes) : Reply.SILENCE;
+    }
+
+    /** Returns its users. */
+    public Acl acl() {
+        return acl;
     }
 
     /** From now on, the operator can log in only with this password. Without this call, every password is accepted. */

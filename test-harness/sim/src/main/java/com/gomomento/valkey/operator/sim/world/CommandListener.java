@@ -15,4 +15,7 @@ interface CommandListener {
 
     /** The action was carried out. */
     void after(ValkeyAction action, Server server);
+
+    /** An operator has told a server to change or load its users. */
+    default void changedUsers(Server server) {}
 }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.sim.check.Goal;
+import com.gomomento.valkey.operator.sim.check.UsersInForce;
 import com.gomomento.valkey.operator.sim.check.Violation;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +115,7 @@ public final class Course {
         long since = healed;
         while (true) {
             world.timeline().passUntil(world.timeline().nowMillis() + LOOK_EVERY_MILLIS);
-            Optional<String> gap = goal.firstGap();
+            Optional<String> gap = goal.firstGap().or(() -> UsersInForce.firstGap(world.truth()));
             if (gap.isEmpty()) {
                 if (world.timeline().nowMillis() - since >= SETTLED_MILLIS) {
                     return since;

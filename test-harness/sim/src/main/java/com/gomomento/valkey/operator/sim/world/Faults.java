@@ -82,7 +82,9 @@ final class Faults {
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
             case BY_HAND -> byHand(dice);
             case FALSE_ALARM -> falseAlarm(dice);
+            case TAMPER_WITH_USERS -> new UserFaults(world).tamper(dice);
             case WISH_ANNOTATION,
+                    WISH_USERS,
                     WISH_PAUSE,
                     WISH_INVALID,
                     WISH_DELETE,
@@ -313,8 +315,7 @@ final class Faults {
         Kind kind = dice.pick(kinds);
         Optional<Stored> victim = Optional.of(world.api().list(kind).stream()
                         .filter(object -> object.owner().isPresent())
-                        // Spare the passwords. New ones need servers that reload their users, and the planner does not
-                        // ask for that yet.
+                        // The model has no copy of the passwords to restore them from.
                         .filter(object -> !(object.content() instanceof Content.Credentials))
                         .toList())
                 .filter(objects -> !objects.isEmpty())

@@ -94,7 +94,11 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** The user asks for servers with another size. */
         WISH_MEMORY,
         /** A primary lives but shows signs of death: its connections end, a firewall refuses for it, or its replicas lose it. */
-        FALSE_ALARM
+        FALSE_ALARM,
+        /** The user asks for other ACL users, perhaps with a rule that servers refuse, and corrects that later. */
+        WISH_USERS,
+        /** Somebody changes ACL users by hand, on a server or in the Secret. */
+        TAMPER_WITH_USERS
     }
 
     @Override

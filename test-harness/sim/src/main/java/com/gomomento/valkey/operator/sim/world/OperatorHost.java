@@ -87,6 +87,12 @@ final class OperatorHost {
             }
 
             @Override
+            public void changedUsers(Server server) {
+                inner.changedUsers(server);
+                countWrite();
+            }
+
+            @Override
             public void after(ValkeyAction action, Server server) {
                 inner.after(action, server);
                 countWrite();

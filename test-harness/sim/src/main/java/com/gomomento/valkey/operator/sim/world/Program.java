@@ -28,6 +28,11 @@ public record Program(Planning planning, Guard guard) {
             return Guards.check(action, now);
         }
 
+        /** False for an operator that leaves dead primaries to Valkey's own election. */
+        default boolean promotesAtOnce() {
+            return true;
+        }
+
         /** Returns what the operator believes about a server's answer just before it deletes the server's pod. */
         default NodeReport recheck(NodeReport answer) {
             return answer;

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -44,6 +45,7 @@ final class SimValkeyPort implements ValkeyPort {
     private final CommandRunner commands;
     private final CommandRunner elections;
     private final SimFailoverPort failovers;
+    private final SimUsersPort users;
 
     SimValkeyPort(
             ValkeyNetwork network,
@@ -61,12 +63,18 @@ final class SimValkeyPort implements ValkeyPort {
         this.guard = guard;
         this.commands = new CommandRunner(network, listener, this::exchange, Server.Failover.TAKEOVER);
         this.elections = new CommandRunner(network, listener, this::exchange, Server.Failover.FORCE);
+        this.users = new SimUsersPort(this, listener);
         this.failovers = new SimFailoverPort(this, network, timeline, life, weather);
     }
 
     @Override
     public Optional<FailoverPort> failovers() {
-        return Optional.of(failovers);
+        return guard.promotesAtOnce() ? Optional.of(failovers) : Optional.empty();
+    }
+
+    @Override
+    public Optional<UsersPort> users() {
+        return Optional.of(users);
     }
 
     ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
@@ -218,7 +226,7 @@ final class SimValkeyPort implements ValkeyPort {
     }
 
     /** Lets the time of one round trip pass. Returns false if it gets lost. */
-    private boolean exchange() {
+    boolean exchange() {
         pass(weather.latencyMillis(dice));
         return !weather.loses(dice);
     }

@@ -1,9 +1,11 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.valkey.Acl;
 import com.gomomento.valkey.operator.sim.world.Scenario.ClusterPlan;
 import com.gomomento.valkey.operator.sim.world.ServerInputs.Poison;
 import java.util.ArrayList;
@@ -22,6 +24,8 @@ final class Users {
     private final World world;
     private final List<Runnable> corrections = new ArrayList<>();
     private final Map<String, ServerInputs> servers = new TreeMap<>();
+
+    private final Map<String, List<UserDeclaration>> users = new TreeMap<>();
 
     Users(World world) {
         this.world = world;
@@ -90,12 +94,27 @@ final class Users {
                     correct(plan, dice);
                 }
             }
+            case WISH_USERS -> changeUsers(plan, dice);
             case WISH_MEMORY -> {
                 int steps = dice.below(4);
                 servers(plan, "resizes", inputs -> inputs.withMemory(steps));
             }
             default -> servers(plan, "changes", ServerInputs::anotherAtStart);
         }
+    }
+
+    private void changeUsers(ClusterPlan plan, Dice dice) {
+        List<UserDeclaration> good = UserFaults.draw(dice, dice.pick(List.of("get", "set")));
+        List<UserDeclaration> first = dice.chance(300) ? UserFaults.draw(dice, Acl.TYPO) : good;
+        users.put(plan.version(), first);
+        servers(plan, "asks for " + first + " in", UnaryOperator.identity());
+        Runnable correction = () -> {
+            if (!first.equals(good) && users.replace(plan.version(), first, good)) {
+                servers(plan, "corrects the users of", UnaryOperator.identity());
+            }
+        };
+        corrections.add(correction);
+        world.timeline().after(dice.between(2_000, 25_000), correction);
     }
 
     /** Returns how many shards the data needs. A cache that evicts has filled all that there are. */
@@ -139,8 +158,12 @@ final class Users {
         world.trace().tell("user", verb + " ValkeyConfig " + key.name());
         world.api()
                 .get(key)
-                .ifPresent(config ->
-                        world.api().change(key, config.uid(), _ -> World.configOf(plan.version(), inputs)));
+                .ifPresent(config -> world.api()
+                        .change(
+                                key,
+                                config.uid(),
+                                _ -> World.configOf(
+                                        plan.version(), inputs, Optional.ofNullable(users.get(plan.version())))));
     }
 
     private void delete(ClusterPlan plan, Dice dice) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.Credentials;
@@ -83,6 +84,7 @@ final class World {
         api.resizing(scenario.memory().resizing());
         this.invariants = new Invariants(truth, scenario.operators() == 1 && !joined);
         api.listen(this::tellOfPods);
+        api.listen(new UserFaults(this)::heard);
         this.probes = new Probes(this);
         for (int i = 1; i <= scenario.operators(); i++) {
             addOperator(scenario.operators() == 1 ? "operator" : "operator-" + i);
@@ -189,12 +191,17 @@ final class World {
 
     /** Creates the ValkeyConfig for servers of one version. */
     static Content.Config configOf(String version, ServerInputs inputs) {
+        return configOf(version, inputs, Optional.empty());
+    }
+
+    static Content.Config configOf(String version, ServerInputs inputs, Optional<List<UserDeclaration>> users) {
         return new Content.Config(new Catalog.Config(
                 Optional.empty(),
                 Optional.of("valkey-" + version),
                 Optional.of("500m"),
                 Optional.of(inputs.mebibytes() + "Mi"),
-                inputs.directives()));
+                inputs.directives(),
+                users));
     }
 
     /** Returns what users first ask for in each ValkeyConfig. */
@@ -278,6 +285,7 @@ final class World {
                 ServerVersion.parse(pod.pod().version()),
                 Long.parseLong(directives.getOrDefault("cluster-node-timeout", "15000")));
         server.configure(directives);
+        UserFaults.file(api, pod.owner()).ifPresent(server.acl()::start);
         server.limit(pod.pod().limits());
         server.serve(workload(pod.owner().orElse("")));
         api.list(Kind.SECRET).stream()
@@ -346,6 +354,12 @@ final class World {
             public void before(ValkeyAction action, Server server) {
                 invariants.acting(name);
                 invariants.beforeCommand(action, server);
+            }
+
+            @Override
+            public void changedUsers(Server server) {
+                effectiveWrites++;
+                trace.tell(name, "changes the users of " + server);
             }
 
             @Override

@@ -65,7 +65,7 @@ public record HistoricalBug(
                 bug(
                         "ForgetBeforeTheVote",
                         "S7",
-                        unguarded(withFirst(new ForgetBeforeTheVote())),
+                        waitingForElections(unguarded(withFirst(new ForgetBeforeTheVote()))),
                         Histories.journey("quorum"),
                         1),
                 bug(
@@ -112,7 +112,7 @@ public record HistoricalBug(
                 bug(
                         "SeatZeroLeads",
                         "S3",
-                        guarded(impatient(with(Map.of(FollowRule.class, new SeatZeroLeads())))),
+                        waitingForElections(guarded(impatient(with(Map.of(FollowRule.class, new SeatZeroLeads()))))),
                         Histories.journey("replace"),
                         11));
     }
@@ -238,6 +238,21 @@ public record HistoricalBug(
     /** An operator that plans like this, and keeps the production guards. */
     private static Program guarded(Planning planning) {
         return new Program(planning, Program.PRODUCTION.guard());
+    }
+
+    /** For bugs that strike while a shard waits for Valkey's own election. */
+    private static Program waitingForElections(Program program) {
+        return new Program(program.planning(), new Program.Guard() {
+            @Override
+            public Guards.Verdict check(ValkeyAction action, NodeReport.Reachable now) {
+                return program.guard().check(action, now);
+            }
+
+            @Override
+            public boolean promotesAtOnce() {
+                return false;
+            }
+        });
     }
 
     /** The same without the wait by which successors come after an election and not beside it. */

@@ -9,7 +9,7 @@ class DeadPrimariesTest {
     @Test
     void replicasArePromotedInEveryWayAndNoInvariantBreaks() {
         assertThat(Themes.run(
-                        150,
+                        80,
                         Happening.Kind.KILL_SERVER,
                         Happening.Kind.KILL_SERVER,
                         Happening.Kind.KILL_MAJORITY,

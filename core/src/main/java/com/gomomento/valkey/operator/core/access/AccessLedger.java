@@ -1,0 +1,55 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What servers have told of their users and certificates. Without it, they are asked again.
+ *
+ * @param users the last comparison of each server's users with a file
+ * @param rulings by kind of server, then by the rules of a permission
+ * @param certificates the last handshake with each server
+ * @param mounted the TLS files of the pods, in case that somebody deletes their Secret
+ */
+public record AccessLedger(
+        SortedMap<NodeName, UsersCheck> users,
+        SortedMap<String, SortedMap<String, Ruling>> rulings,
+        SortedMap<NodeName, TlsCheck> certificates,
+        Optional<MountedCertificates> mounted) {
+    /** Knows nothing. */
+    public static final AccessLedger EMPTY =
+            new AccessLedger(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Optional.empty());
+
+    /** Copies the maps. */
+    public AccessLedger {
+        users = Check.sortedCopy(users);
+        rulings = Check.sortedCopy(rulings);
+        certificates = Check.sortedCopy(certificates);
+    }
+
+    /**
+     * One comparison of a server's users with a file.
+     *
+     * @param server its node id
+     * @param file fingerprint of the file
+     * @param due when to compare again
+     * @param failure why the server could not be given the file's users; empty if it has them
+     */
+    public record UsersCheck(NodeId server, Fingerprint file, Instant due, Optional<String> failure) {}
+
+    /**
+     * What a server showed in a handshake.
+     *
+     * @param server its node id
+     * @param served its certificate and directives
+     * @param due when to ask again
+     * @param refused the files that it has and does not take
+     */
+    public record TlsCheck(NodeId server, ServedCertificate served, Instant due, Optional<Fingerprint> refused) {}
+}

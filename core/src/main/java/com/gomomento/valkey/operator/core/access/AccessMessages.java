@@ -1,0 +1,65 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What the status says about users and certificates that are not in force yet. */
+public final class AccessMessages {
+    private static final int NAMED = 3;
+
+    private AccessMessages() {}
+
+    /** A server does not take a rule that {@code user} has from these roles. */
+    public static Reason refusedRule(String user, List<String> roles, Ruling.Refused ruling, String version) {
+        String source = roles.isEmpty() ? "" : " from ValkeyRole '" + String.join("', '", roles) + "'";
+        return new Reason(
+                Reason.Kind.INPUT,
+                "user '" + user + "' has the rule '" + ruling.rule() + "'" + source + ", which Valkey " + version
+                        + " refuses: " + ruling.reason() + "; all users stay as they are until it is corrected");
+    }
+
+    /** Kubernetes or a server has refused what {@code action} names. */
+    public static Reason refused(String action, String reason) {
+        return new Reason(Reason.Kind.REFUSED, "could not " + action + ": " + reason);
+    }
+
+    /** Some members have other users, or have not told theirs. */
+    public static Reason usersUnderWay(int members, Set<NodeName> lagging) {
+        return new Reason(Reason.Kind.PROGRESS, "the users are in force on " + progress(members, lagging));
+    }
+
+    /** The internal passwords are being changed, and the next step waits for these members. */
+    public static Reason rotating(Set<NodeName> lagging) {
+        return new Reason(
+                Reason.Kind.PROGRESS,
+                "rotating the passwords of the internal users"
+                        + (lagging.isEmpty() ? "" : ", waiting for " + names(lagging)));
+    }
+
+    /** Some members have other TLS files or settings, or have not shown theirs. */
+    public static Reason certificatesUnderWay(int members, Set<NodeName> lagging) {
+        return new Reason(
+                Reason.Kind.PROGRESS,
+                lagging.isEmpty()
+                        ? "writing the TLS files of the pods"
+                        : "the TLS files and settings are in force on " + progress(members, lagging));
+    }
+
+    /** A server has new TLS files and does not take them. */
+    public static String refusedFiles(String secret, NodeName server) {
+        return "TLS Secret \"" + secret + "\": the server refuses its key or certificates; the log of pod " + server
+                + " says why";
+    }
+
+    private static String progress(int members, Set<NodeName> lagging) {
+        return (members - lagging.size()) + " of " + members + " nodes, not yet on " + names(lagging);
+    }
+
+    private static String names(Set<NodeName> members) {
+        return members.stream().limit(NAMED).map(NodeName::value).collect(Collectors.joining(", "))
+                + (members.size() > NAMED ? ", ..." : "");
+    }
+}

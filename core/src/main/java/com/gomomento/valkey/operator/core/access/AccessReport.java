@@ -1,0 +1,53 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.port.Journal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How far users and certificates are in force, for the planner.
+ *
+ * @param users empty if running servers can't be given users
+ * @param tls empty without TLS
+ * @param reasons what to tell in the status
+ * @param warnings what to log once for each heartbeat
+ * @param awaitingFiles pods whose kubelets have not delivered the newest files yet
+ */
+public record AccessReport(
+        Optional<Users> users,
+        Optional<Certificates> tls,
+        List<Reason> reasons,
+        List<Journal.Entry> warnings,
+        List<NodeName> awaitingFiles) {
+    /** Nothing was looked at. */
+    public static final AccessReport NONE =
+            new AccessReport(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+
+    /** Copies the lists. */
+    public AccessReport {
+        reasons = List.copyOf(reasons);
+        warnings = List.copyOf(warnings);
+        awaitingFiles = List.copyOf(awaitingFiles);
+    }
+
+    /**
+     * The users.
+     *
+     * @param file what new pods are to start with; empty if that is unknown
+     * @param proven the members that have listed just these users
+     */
+    public record Users(Optional<AclFile> file, List<NodeName> proven) {}
+
+    /**
+     * The certificates.
+     *
+     * @param fault what is wrong with the user's Secret
+     * @param mounted whether a new pod finds its files
+     * @param expiry when the first certificate in use expires; empty if no server has shown one
+     */
+    public record Certificates(Optional<String> fault, boolean mounted, Optional<Instant> expiry) {}
+}

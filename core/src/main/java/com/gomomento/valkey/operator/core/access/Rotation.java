@@ -1,0 +1,39 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import java.util.Optional;
+
+/**
+ * A change of the internal passwords. It is kept in a Secret while it lasts, so any operator can go on with it:
+ *
+ * <ol>
+ *   <li>All servers learn the next passwords beside the previous ones.
+ *   <li>The operator and all servers log in with the next ones.
+ *   <li>The Secret goes, and servers forget the previous ones.
+ * </ol>
+ */
+public record Rotation(Credentials previous, Credentials next) {
+    /**
+     * Returns the write that comes next, if any.
+     *
+     * @param asked the value of the user's annotation; empty without it
+     * @param everywhere whether all servers, and the file for new ones, have what the present step asks for
+     */
+    public static Optional<SecretWrite> step(
+            String asked, Credentials current, Optional<Rotation> begun, boolean everywhere) {
+        if (!everywhere || !isDue(asked, current, begun)) {
+            return Optional.empty();
+        }
+        if (begun.isEmpty()) {
+            return Optional.of(new SecretWrite.BeginRotation(current));
+        }
+        Credentials next = begun.get().next;
+        return Optional.of(
+                current.equals(next) ? new SecretWrite.EndRotation() : new SecretWrite.SwitchCredentials(next));
+    }
+
+    /** True if a rotation is asked for or under way. */
+    public static boolean isDue(String asked, Credentials current, Optional<Rotation> begun) {
+        return begun.isPresent() || !(asked.isEmpty() || asked.equals(current.rotation()));
+    }
+}

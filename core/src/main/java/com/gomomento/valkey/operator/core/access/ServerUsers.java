@@ -1,0 +1,75 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The users of one server.
+ *
+ * @param accounts as {@code ACL LIST} words them; none if the operator may not read them
+ * @param replication the password with which it logs in to other members; empty if it has none, or does so as another user
+ */
+public record ServerUsers(List<Account> accounts, Optional<SecretText> replication) {
+    /** Orders the accounts by name. */
+    public ServerUsers {
+        accounts = accounts.stream().sorted(Comparator.comparing(Account::name)).toList();
+    }
+
+    /** True if the operator may change users there. Servers that an earlier release started let it only load their file. */
+    public boolean changeable() {
+        return accounts.stream()
+                .filter(account -> account.name().equals(InternalUsers.OPERATOR))
+                .anyMatch(operator -> operator.rules().contains("+acl|setuser"));
+    }
+
+    /** Returns what makes these users those of {@code wanted}. */
+    public Changes changesTo(ServerUsers wanted) {
+        SortedMap<String, Account> surplus = new TreeMap<>();
+        accounts.forEach(account -> surplus.put(account.name(), account));
+        List<Account> set = new ArrayList<>();
+        List<String> disconnect = new ArrayList<>();
+        for (Account next : wanted.accounts) {
+            Account before = surplus.remove(next.name());
+            if (!next.equals(before)) {
+                set.add(next);
+                if (before != null && before.losesTo(next)) {
+                    disconnect.add(next.name());
+                }
+            }
+        }
+        return new Changes(
+                set,
+                disconnect,
+                List.copyOf(surplus.keySet()),
+                wanted.replication.filter(_ -> !wanted.replication.equals(replication)));
+    }
+
+    /**
+     * What one server is told, in this order and in one round trip. So no crash of the operator leaves a revoked connection open.
+     *
+     * @param set users to create or to replace
+     * @param disconnect users whose connections are closed
+     * @param delete users to delete, which closes their connections too
+     * @param replication a new password with which to log in to other members
+     */
+    public record Changes(
+            List<Account> set, List<String> disconnect, List<String> delete, Optional<SecretText> replication) {
+        /** Copies the lists. */
+        public Changes {
+            set = List.copyOf(set);
+            disconnect = List.copyOf(disconnect);
+            delete = List.copyOf(delete);
+        }
+
+        /** True if there is nothing to tell. */
+        public boolean isEmpty() {
+            return set.isEmpty() && disconnect.isEmpty() && delete.isEmpty() && replication.isEmpty();
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package com.gomomento.valkey.operator.core.port;
+
+import com.gomomento.valkey.operator.core.access.Ruling;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/** What the core needs to keep the users of running servers. Every call ends by a deadline, and asks its servers in parallel. */
+public interface UsersPort {
+    /** Returns the users of each server that answered. */
+    SortedMap<NodeName, ServerUsers> list(List<Target> servers);
+
+    /**
+     * Lets a server judge the rules of permissions, on users that nobody can log in as and that are deleted at once.
+     *
+     * @return a ruling for each permission; fewer if the server did not answer or did not let the operator try
+     */
+    SortedMap<String, Ruling> judge(Target server, List<String> permissions);
+
+    /** Changes users, and returns a result for each server. After a refusal, some of its changes may have been made. */
+    SortedMap<NodeName, ActionResult> change(List<Target> servers, Function<NodeName, ServerUsers.Changes> changes);
+
+    /** Lets servers read the file that their pods have now ({@code ACL LOAD}), and returns a result for each. */
+    SortedMap<NodeName, ActionResult> load(List<Target> servers);
+}

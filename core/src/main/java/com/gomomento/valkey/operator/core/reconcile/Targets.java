@@ -1,0 +1,72 @@
+package com.gomomento.valkey.operator.core.reconcile;
+
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/** Which servers a step asks, and how it reaches them. */
+final class Targets {
+    /**
+     * After this much silence, a server that was told to end is asked less often. The planner believes in its silence earlier.
+     */
+    private static final Duration SILENT = Duration.ofSeconds(15);
+
+    private Targets() {}
+
+    static SortedMap<NodeName, ValkeyPort.Target> of(
+            KubernetesView view, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
+        SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
+        // Most pods note the same directives, so each text is read once.
+        Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
+        Optional<Credentials> credentials = view.credentials();
+        if (credentials.isPresent()) {
+            for (PodView pod : view.pods().values()) {
+                boolean runs =
+                        pod.phase() == PodView.Phase.RUNNING && !(pod.terminating() && canBeSkipped(pod, ledger, now));
+                if (runs && pod.ip().isPresent()) {
+                    targets.put(
+                            pod.name(),
+                            new ValkeyPort.Target(
+                                    pod.name(),
+                                    pod.ip().get(),
+                                    ServerConfig.CLIENT_PORT,
+                                    credentials.get().operator(),
+                                    directives.computeIfAbsent(
+                                            Optional.ofNullable(
+                                                    pod.annotations().get(Markers.DIRECTIVES)),
+                                            _ -> ServerConfig.directivesOf(pod, spec)),
+                                    tls));
+                }
+            }
+        }
+        return targets;
+    }
+
+    /**
+     * True if a pod that was told to end is not asked now, because waiting for its answer would hold up the rest. It is not asked
+     * before its deadline. If the kubelet is stuck or cut off, the server may live on after that. So it is asked until it has
+     * been silent for 15 s, and then with each heartbeat.
+     */
+    private static boolean canBeSkipped(PodView pod, Ledger ledger, Instant now) {
+        Instant silence = ledger.silentSince().getOrDefault(pod.name(), now);
+        boolean mayEnd = pod.deadline().filter(now::isBefore).isPresent();
+        boolean silent =
+                !silence.plus(SILENT).isAfter(now) && ledger.nextHeartbeat().isAfter(now);
+        return mayEnd || silent;
+    }
+}

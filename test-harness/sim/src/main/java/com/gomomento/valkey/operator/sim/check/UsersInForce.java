@@ -1,0 +1,50 @@
+package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import com.gomomento.valkey.operator.sim.valkey.Acl;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** S21: no operator writes a file that servers refuse. In the end, just the users of the spec are connected or can connect. */
+public final class UsersInForce extends Invariant {
+    /** Checks the world that {@code truth} shows. */
+    public UsersInForce(Truth truth) {
+        super("S21 Users", truth);
+    }
+
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (after.content() instanceof Content.Access(AclFile file)) {
+            check(Acl.readable(file.users()), "an operator writes users with which no server starts");
+        }
+    }
+
+    /** Returns a sentence about the first server whose users differ from its spec. */
+    public static Optional<String> firstGap(Truth truth) {
+        for (Stored cluster : truth.clusters()) {
+            Set<String> wanted = truth.api()
+                    .get(ObjectKey.catalog(Kind.CONFIG, cluster.cluster().spec().config()))
+                    .flatMap(config ->
+                            ((Content.Config) config.content()).config().acl())
+                    .filter(users -> !users.isEmpty())
+                    .map(users -> users.stream()
+                            .flatMap(user -> user.passwordHashes().stream().map(hash -> user.username() + " #" + hash))
+                            .collect(Collectors.toSet()))
+                    .orElse(Set.of("default nopass"));
+            for (Roster.Instance process : truth.roster().existing(cluster.uid())) {
+                Acl acl = process.server().acl();
+                if (truth.podStays(process)
+                        && !(acl.logins().equals(wanted) && acl.list().changeable())) {
+                    return Optional.of(process + " lets in " + acl.logins() + " in place of " + wanted);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,107 @@
+package com.gomomento.valkey.operator.sim.valkey;
+
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Ruling;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The users of one server, the file in its pod, and clients that stay connected with every password that ever worked. */
+public final class Acl {
+    /** A command that no server knows. */
+    public static final String TYPO = "gte";
+
+    private final SortedMap<String, Account> accounts = new TreeMap<>();
+    private final SortedMap<String, Set<String>> connected = new TreeMap<>();
+    private Optional<SecretText> replication = Optional.empty();
+    private String file = "";
+
+    Acl() {}
+
+    /** Returns what a server makes of a permission. Like a real one, it lists it in other words than it was given. */
+    public static Ruling judge(String rules) {
+        return rules.contains("+" + TYPO)
+                ? new Ruling.Refused("+" + TYPO, "Unknown command or category name in ACL")
+                : new Ruling.Accepted(wording(rules));
+    }
+
+    /** True if a server can read this file. */
+    public static boolean readable(String users) {
+        return !users.contains("+" + TYPO);
+    }
+
+    private static String wording(String rules) {
+        return rules.replace("resetkeys ", "");
+    }
+
+    /** Starts with these files, which must be readable. */
+    public void start(AclFile files) {
+        deliver(files);
+        load();
+        replication = Optional.of(SecretText.of(files.replication().split("\"", -1)[1]));
+    }
+
+    /** The kubelet puts a file into the pod. */
+    public void deliver(AclFile files) {
+        file = files.users();
+    }
+
+    /** {@code ACL LIST}. */
+    public ServerUsers list() {
+        return new ServerUsers(List.copyOf(accounts.values()), replication);
+    }
+
+    /** {@code ACL LOAD}. Returns false, and changes nothing, if the file can't be read. */
+    public boolean load() {
+        if (!readable(file)) {
+            return false;
+        }
+        accounts.clear();
+        Account.parseAll(file).forEach(this::set);
+        connected.keySet().retainAll(accounts.keySet());
+        return true;
+    }
+
+    /** Runs the operator's commands. Returns false if it may not. */
+    public boolean change(ServerUsers.Changes changes) {
+        if (!list().changeable()) {
+            return false;
+        }
+        changes.disconnect().forEach(name -> connected.remove(name));
+        changes.set().forEach(this::set);
+        changes.delete().forEach(name -> accounts.remove(name));
+        connected.keySet().retainAll(accounts.keySet());
+        replication = changes.replication().or(() -> replication);
+        return true;
+    }
+
+    /** {@code ACL SETUSER}. */
+    public void set(Account account) {
+        accounts.put(
+                account.name(),
+                new Account(
+                        account.name(),
+                        account.logins(),
+                        account.permissions().stream().map(Acl::wording).toList()));
+        connected.computeIfAbsent(account.name(), _ -> new TreeSet<>()).addAll(account.logins());
+    }
+
+    /** Returns who is connected or can connect, other than internal users: each name with a hash or {@code nopass}. */
+    public Set<String> logins() {
+        Set<String> logins = new TreeSet<>();
+        accounts.values().stream()
+                .filter(account -> !account.internal())
+                .forEach(account -> Stream.concat(
+                                account.logins().stream(), connected.getOrDefault(account.name(), Set.of()).stream())
+                        .filter(login -> !login.equals("on") && !login.equals("off"))
+                        .forEach(login -> logins.add(account.name() + " " + login)));
+        return logins;
+    }
+}

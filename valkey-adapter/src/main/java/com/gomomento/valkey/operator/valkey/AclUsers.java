@@ -1,0 +1,171 @@
+package com.gomomento.valkey.operator.valkey;
+
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Ruling;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads and changes the users of running servers. */
+final class AclUsers implements UsersPort {
+    private static final List<String> LIST = List.of("ACL", "LIST");
+    private static final List<List<String>> QUESTIONS =
+            List.of(LIST, List.of("CONFIG", "GET", "primaryuser", "primaryauth"));
+
+    /** A server answers no client while it lists its users, so it gets only this many trial users at once. */
+    private static final int TRIALS_AT_ONCE = 256;
+
+    private static final Pattern REFUSED_RULE = Pattern.compile("Error in ACL SETUSER modifier '(\\S*)': (.*)");
+    private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
+
+    private final Connections connections;
+    private final FanOut fanOut;
+    private final GlideValkeyPort.Settings settings;
+
+    AclUsers(Connections connections, FanOut fanOut, GlideValkeyPort.Settings settings) {
+        this.connections = connections;
+        this.fanOut = fanOut;
+        this.settings = settings;
+    }
+
+    @Override
+    public SortedMap<NodeName, ServerUsers> list(List<Target> servers) {
+        return fanOut.byName(servers, settings.longestObservation(), this::list);
+    }
+
+    private Optional<ServerUsers> list(Target server) {
+        try {
+            List<Reply> replies = connections.ask(server, QUESTIONS);
+            if (replies.stream()
+                    .anyMatch(reply -> reply instanceof Reply.Refusal refusal && refusal.hasCode("NOPERM"))) {
+                return Optional.of(new ServerUsers(List.of(), Optional.empty()));
+            }
+            SortedMap<String, String> login = ReportReader.directives(replies.getLast());
+            return Optional.of(new ServerUsers(
+                    accounts(replies.getFirst()),
+                    Optional.ofNullable(login.get("primaryauth"))
+                            .filter(password ->
+                                    !password.isBlank() && InternalUsers.REPLICATION.equals(login.get("primaryuser")))
+                            .map(SecretText::of)));
+        } catch (NoAnswer | MalformedReply e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Account> accounts(Reply reply) throws MalformedReply {
+        if (!(reply instanceof Reply.Items(List<Reply> lines))) {
+            throw new MalformedReply("ACL LIST did not return a list", "");
+        }
+        return lines.stream()
+                .flatMap(
+                        line -> line instanceof Reply.Text(String text) ? Account.parse(text).stream() : Stream.empty())
+                .toList();
+    }
+
+    @Override
+    public SortedMap<String, Ruling> judge(Target server, List<String> permissions) {
+        SortedMap<String, Ruling> rulings = new TreeMap<>();
+        try {
+            for (int from = 0; from < permissions.size(); from += TRIALS_AT_ONCE) {
+                rulings.putAll(
+                        tryOut(server, permissions.subList(from, Math.min(permissions.size(), from + TRIALS_AT_ONCE))));
+            }
+        } catch (NoAnswer | MalformedReply e) {
+            // A trial user that is left behind is deleted like any user that the spec does not have.
+            return rulings;
+        }
+        return rulings;
+    }
+
+    private Map<String, Ruling> tryOut(Target server, List<String> permissions) throws NoAnswer, MalformedReply {
+        List<Account> trials = permissions.stream()
+                .map(rules -> new Account(
+                        InternalUsers.OPERATOR + "-trial-" + Fingerprint.of(rules), List.of("off"), List.of(rules)))
+                .toList();
+        List<List<String>> commands =
+                new ArrayList<>(trials.stream().map(AclUsers::setUser).toList());
+        commands.add(LIST);
+        trials.forEach(trial -> commands.add(List.of("ACL", "DELUSER", trial.name())));
+        List<Reply> replies = connections.to(server).ask(commands, settings.command());
+        Map<String, String> wordings = new HashMap<>();
+        accounts(replies.get(trials.size()))
+                .forEach(account ->
+                        wordings.put(account.name(), account.permissions().getFirst()));
+        Map<String, Ruling> rulings = new HashMap<>();
+        for (int i = 0; i < trials.size(); i++) {
+            Matcher refused = REFUSED_RULE.matcher(replies.get(i) instanceof Reply.Refusal(String words) ? words : "");
+            String wording = wordings.get(trials.get(i).name());
+            if (refused.find()) {
+                rulings.put(permissions.get(i), new Ruling.Refused(refused.group(1), refused.group(2)));
+            } else if (wording != null) {
+                rulings.put(permissions.get(i), new Ruling.Accepted(wording));
+            }
+        }
+        return rulings;
+    }
+
+    @Override
+    public SortedMap<NodeName, ActionResult> change(
+            List<Target> servers, Function<NodeName, ServerUsers.Changes> changes) {
+        return tell(servers, server -> commands(changes.apply(server)));
+    }
+
+    @Override
+    public SortedMap<NodeName, ActionResult> load(List<Target> servers) {
+        return tell(servers, _ -> List.of(List.of("ACL", "LOAD")));
+    }
+
+    private static List<List<String>> commands(ServerUsers.Changes changes) {
+        List<List<String>> commands = new ArrayList<>();
+        changes.set().forEach(account -> commands.add(setUser(account)));
+        changes.disconnect().forEach(name -> commands.add(List.of("CLIENT", "KILL", "USER", name)));
+        changes.delete().forEach(name -> commands.add(List.of("ACL", "DELUSER", name)));
+        changes.replication()
+                .ifPresent(password -> commands.add(List.of(
+                        "CONFIG", "SET", "primaryuser", InternalUsers.REPLICATION, "primaryauth", password.reveal())));
+        return commands;
+    }
+
+    /** The server applies all rules of one command or none, so no client sees the user just after its reset. */
+    private static List<String> setUser(Account account) {
+        return Stream.concat(Stream.of("ACL", "SETUSER", account.name(), "reset"), account.rules().stream())
+                .toList();
+    }
+
+    private SortedMap<NodeName, ActionResult> tell(
+            List<Target> servers, Function<NodeName, List<List<String>>> commands) {
+        SortedMap<NodeName, ActionResult> results = fanOut.byName(
+                servers, settings.longestAction(), server -> Optional.of(tell(server, commands.apply(server.name()))));
+        servers.forEach(server -> results.putIfAbsent(server.name(), new ActionResult.Unknown("no result in time")));
+        return results;
+    }
+
+    private ActionResult tell(Target server, List<List<String>> commands) {
+        try {
+            for (Reply reply : connections.to(server).ask(commands, settings.command())) {
+                if (reply instanceof Reply.Refusal(String words)) {
+                    return new ActionResult.Rejected(HASH.matcher(words).replaceAll("[redacted]"));
+                }
+            }
+            return new ActionResult.Applied();
+        } catch (NoAnswer e) {
+            return new ActionResult.Unknown(e.sentence());
+        }
+    }
+}

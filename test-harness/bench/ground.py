@@ -5,16 +5,36 @@ import os
 import socket
 import subprocess
 import sys
+import time
 
 KUBECTL = [os.path.join(os.environ["VALKEY_OPERATOR_IT_BIN_DIR"], "kubectl"),
            "--kubeconfig", os.environ["VALKEY_OPERATOR_IT_KUBECONFIG"]]
 REPOSITORY = os.environ["VALKEY_OPERATOR_IT_REPOSITORY"]
-DEV = [os.path.join(REPOSITORY, "dev"), "--name", os.environ["VALKEY_OPERATOR_IT_INSTANCE"]]
+# ./dev gives a program the cluster's DNS only if it is called from outside of the cluster's network.
+OUTSIDE = f"/proc/{os.getpid()}/fd/{os.open('/proc/self/ns/net', os.O_RDONLY)}"
+DEV = ["nsenter", f"--net={OUTSIDE}",
+       os.path.join(REPOSITORY, "dev"), "--name", os.environ["VALKEY_OPERATOR_IT_INSTANCE"]]
 CLONE_NEWNET = 0x40000000
 
 
 def kubectl(*arguments, stdin=None):
     return subprocess.run(KUBECTL + list(arguments), input=stdin, text=True, check=True, capture_output=True).stdout
+
+
+def built(folder):
+    """Builds a folder of test-harness, and returns where its programs are. Call it before enter_network."""
+    script = os.path.join(REPOSITORY, "test-harness", folder, "build.sh")
+    return subprocess.run([script], check=True, text=True, stdout=subprocess.PIPE).stdout.splitlines()[-1]
+
+
+def until(what, holds):
+    """Waits for up to a minute, and returns the seconds that it took."""
+    begin = time.monotonic()
+    while not holds():
+        if time.monotonic() > begin + 60:
+            sys.exit(f"waited for 60 s for {what}")
+        time.sleep(0.02)
+    return time.monotonic() - begin
 
 
 def objects(namespace, kind):

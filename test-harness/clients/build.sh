@@ -13,6 +13,7 @@ if [ "$(cat "$folder/sources" 2>/dev/null)" != "$sources" ]; then
     ensure_go
     step "Clients"
     python3 -c 'import ensurepip' 2>/dev/null || install_packages python3-venv
+    unpack_debian bookworm "$folder/exporter" prometheus-redis-exporter
     python3 -m venv "$folder/python"
     "$folder/python/bin/pip" install --quiet --disable-pip-version-check -r requirements.txt
     "$GO" build -trimpath -buildvcs=false -o "$folder/go-redis" .

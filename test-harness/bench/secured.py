@@ -1,0 +1,62 @@
+"""Users with the shipped roles, and certificates from cert-manager, for the cluster of load.py."""
+import base64
+import contextlib
+import hashlib
+import json
+import os
+import pathlib
+import socket
+import ssl
+import subprocess
+import tempfile
+
+from ground import REPOSITORY, kubectl, until
+from load import HOST, NAMESPACE
+
+TLS = {"secretRef": "bench-tls"}
+
+
+def user(name, password, *roles):
+    return {"username": name, "passwordHashes": [hashlib.sha256(password.encode()).hexdigest()],
+            "permissions": [{"roleRef": role, "keys": [{"pattern": "app:*"}]} for role in roles]}
+
+
+def apply_roles():
+    kubectl("apply", "-f", f"{REPOSITORY}/deploy/samples/role.yaml")
+
+
+def in_secret(key):
+    secret = kubectl("-n", NAMESPACE, "get", "secret", TLS["secretRef"], "--ignore-not-found", "-o", "json")
+    return base64.b64decode(json.loads(secret)["data"][key]).decode() if secret else ""
+
+
+@contextlib.contextmanager
+def cert_manager(folder):
+    """Runs it with the manifests of the manual. Gives the path of the CA's certificate."""
+    kubectl("apply", "--server-side", "-f", f"{folder}/crds.yaml")
+    kubectl("wait", "--for=condition=Established", "-f", f"{folder}/crds.yaml")
+    example = pathlib.Path(REPOSITORY, "examples/tls/cert-manager.yaml").read_text()
+    kubectl("apply", "-f", "-", stdin=example.replace("default", NAMESPACE).replace("secure", "bench"))
+    with open(f"{folder}/log", "w") as log, tempfile.NamedTemporaryFile("w") as authority, subprocess.Popen(
+            [f"{folder}/controllers"], env={"KUBECONFIG": os.environ["VALKEY_OPERATOR_IT_KUBECONFIG"]}, stderr=log) as process:
+        try:
+            until(f"cert-manager's Secret (see {log.name})", lambda: in_secret("ca.crt"))
+            print(in_secret("ca.crt"), file=authority, flush=True)
+            yield authority.name
+        finally:
+            process.kill()
+
+
+def renew(cluster):
+    """Asks cert-manager as `cmctl renew` does. Returns the seconds from the Secret's change until all nodes show it."""
+    old, addresses = in_secret("tls.crt"), cluster.addresses()
+    client = ssl.create_default_context(cadata=in_secret("ca.crt"))
+    kubectl("-n", NAMESPACE, "patch", "certificate", TLS["secretRef"], "--subresource=status", "--type=json", "-p", json.dumps(
+        [{"op": "add", "path": "/status/conditions/-", "value": {"type": "Issuing", "status": "True"}}]))
+    until("a new certificate", lambda: in_secret("tls.crt") != old)
+
+    def is_renewed(ip):
+        with client.wrap_socket(socket.create_connection((ip, 6379), timeout=5), server_hostname=HOST) as link:
+            return link.getpeercert(binary_form=True) != ssl.PEM_cert_to_DER_cert(old)
+
+    return until("all nodes to show it", lambda: all(map(is_renewed, addresses)))

@@ -2,7 +2,7 @@
 # Builds cert-manager's controllers, which takes minutes the first time. The last line that it prints is their folder.
 set -euo pipefail
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-# shellcheck source=test-harness/local/lib/all.sh
+# shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
 cd "$ROOT/test-harness/cert-manager"

@@ -2,7 +2,7 @@
 # Fetches and builds the clients, unless they are in the cache. The last line that it prints is their folder.
 set -euo pipefail
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-# shellcheck source=test-harness/local/lib/all.sh
+# shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
 cd "$ROOT/test-harness/clients"

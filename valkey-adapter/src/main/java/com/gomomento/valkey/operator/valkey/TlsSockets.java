@@ -46,8 +46,7 @@ final class TlsSockets {
                 throw new CertificateException("its certificate is not for *." + trust.host());
             }
             List<X509Certificate> trusted = Pem.certificates(trust.trusted());
-            // The operator has handed this one out itself. If it has expired, that is the only way to give the server
-            // another.
+            // The operator has handed this one out. It counts after its expiry, so that it can be renewed.
             if (trusted.contains(shown[0])) {
                 return;
             }

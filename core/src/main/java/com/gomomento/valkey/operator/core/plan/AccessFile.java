@@ -164,8 +164,7 @@ public final class AccessFile {
                 .map(String::strip)
                 .toList();
         rules.stream().limit(1).forEach(root -> line.append(' ').append(root));
-        // What one selector allows never reaches the keys of another. It has all channels if acl-pubsub-default says
-        // so.
+        // Without resetchannels, a selector has all channels if acl-pubsub-default says so.
         rules.stream().skip(1).forEach(rule -> line.append(' ').append(Account.selector("resetchannels " + rule)));
         return line.toString();
     }

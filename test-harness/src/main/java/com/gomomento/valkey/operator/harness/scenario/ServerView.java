@@ -42,7 +42,11 @@ public record ServerView(
      *
      * @throws IOException if it does not answer within 3 s
      */
-    public static ServerView ask(String pod, String ip, Door door) throws IOException {
+    public static ServerView ask(String pod, String ip, Optional<Login> login) throws IOException {
+        return ask(pod, ip, new Door(login, Optional.empty()));
+    }
+
+    static ServerView ask(String pod, String ip, Door door) throws IOException {
         try (RespConnection connection = RespConnection.open(ip, door, DEADLINE)) {
             List<Reply> replies = connection.pipeline(List.of(
                     List.of("CLUSTER", "MYID"),

@@ -47,6 +47,8 @@ public final class Sometimes {
         for (Reason.Kind kind : Reason.Kind.values()) {
             required.add(because(kind));
         }
+        // Only programs that can't change users on running servers give this reason.
+        required.remove(because(Reason.Kind.UNSUPPORTED));
         return required;
     }
 

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
-import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -270,9 +269,7 @@ final class World {
     }
 
     private Optional<PodView.Exit> startServer(String ip, Stored pod, String serverConfig) {
-        SortedMap<String, String> directives = directives(serverConfig);
-        directives.putAll(directives(arguments(pod.pod().arguments())));
-        directives.putAll(directives(pod.pod().annotations().getOrDefault(Markers.DIRECTIVES, "")));
+        SortedMap<String, String> directives = StartDirectives.of(pod, serverConfig);
         if (directives.containsKey(ServerInputs.POISON)) {
             return Optional.of(new PodView.Exit(
                     "Error",
@@ -320,19 +317,6 @@ final class World {
                 .map(workload -> calm ? workload.writing(CALM_WRITES) : workload)
                 .findFirst()
                 .orElse(Workload.NONE);
-    }
-
-    /** Returns {@code --maxmemory 1000 --save ""} as lines of a file. */
-    private static String arguments(List<String> arguments) {
-        return String.join(" ", arguments).replace(" --", "\n").replaceFirst("^--", "");
-    }
-
-    private static SortedMap<String, String> directives(String file) {
-        SortedMap<String, String> directives = new TreeMap<>();
-        file.lines()
-                .forEach(line ->
-                        directives.put(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf(' ') + 1)));
-        return directives;
     }
 
     private OperatorHost.Hooks hooks(String name) {

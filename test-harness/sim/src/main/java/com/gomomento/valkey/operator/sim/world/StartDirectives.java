@@ -1,0 +1,33 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads what a server starts with. */
+final class StartDirectives {
+    private StartDirectives() {}
+
+    /** Returns the directives of {@code valkey.conf}, of the pod's arguments and of its annotation. */
+    static SortedMap<String, String> of(Stored pod, String serverConfig) {
+        SortedMap<String, String> directives = directives(serverConfig);
+        directives.putAll(directives(arguments(pod.pod().arguments())));
+        directives.putAll(directives(pod.pod().annotations().getOrDefault(Markers.DIRECTIVES, "")));
+        return directives;
+    }
+
+    /** Returns {@code --maxmemory 1000 --save ""} as lines of a file. */
+    private static String arguments(List<String> arguments) {
+        return String.join(" ", arguments).replace(" --", "\n").replaceFirst("^--", "");
+    }
+
+    private static SortedMap<String, String> directives(String file) {
+        SortedMap<String, String> directives = new TreeMap<>();
+        file.lines()
+                .forEach(line ->
+                        directives.put(line.substring(0, line.indexOf(' ')), line.substring(line.indexOf(' ') + 1)));
+        return directives;
+    }
+}

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** The objects that a ValkeyCluster refers to, directly or through its ValkeyConfig and the bases of that. */
 public final class References {
 
+    /** Each Secret has a watch, with a connection of its own. One cluster must not use up the memory that all clusters share. */
+    static final int MOST_SECRETS = 300;
+
     private static final int LONGEST_NAME = 253;
 
     /** A DNS subdomain, the form that Kubernetes demands for names of these kinds. */
@@ -85,7 +88,10 @@ public final class References {
         return references;
     }
 
-    /** Returns the names of the Secrets in its own namespace that the cluster refers to: for TLS, and with passwords. */
+    /**
+     * Returns the names of the Secrets in its own namespace that the cluster refers to: for TLS, and with passwords. If these are more
+     * than are allowed, it stops at the first that is too many.
+     */
     public static Set<String> secrets(ClusterDeclaration cluster, Catalog catalog) {
         List<UserDeclaration> users = new ArrayList<>(cluster.acl());
         ConfigChain.follow(cluster.configRef(), catalog, new Problems())
@@ -97,6 +103,8 @@ public final class References {
                                 .flatMap(user -> user.passwordSecretRefs().stream())
                                 .map(UserDeclaration.SecretKey::name))
                 .filter(References::canExist)
+                .distinct()
+                .limit(MOST_SECRETS + 1)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

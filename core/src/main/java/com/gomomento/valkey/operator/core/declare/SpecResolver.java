@@ -60,6 +60,10 @@ public final class SpecResolver {
     }
 
     private Resolution resolve(ZoneSpread defaultZoneSpread) {
+        if (References.secrets(declaration, catalog).size() > References.MOST_SECRETS) {
+            return new Resolution.Unusable("passwordSecretRefs and tls name more than " + References.MOST_SECRETS
+                    + " Secrets; keep several passwords in one Secret");
+        }
         checkCluster();
         Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems);
         Optional<ServerSpec> server = chain.flatMap(this::server);

@@ -42,6 +42,15 @@ public final class Faults {
         signal(Signal.KILL, pod);
     }
 
+    /** Kills servers so that none acts on the end of another. A replica is promoted sooner than a second signal is sent. */
+    public void killTogether(List<Pod> pods) {
+        pods.forEach(this::freeze);
+        history.note("KILL to all of these pods");
+        HostProcesses.signal(
+                Signal.KILL,
+                pods.stream().flatMap(pod -> processes.of(pod).stream()).toList());
+    }
+
     /** <em>freeze</em>: the server stops where it stands, its connections stay open. */
     public void freeze(Pod pod) {
         signal(Signal.STOP, pod);

@@ -28,7 +28,7 @@ class FailureIT {
         List<Pod> primaries = List.of(cluster.member(0, true), cluster.member(1, true));
         try (Writer writer = cluster.startWriter()) {
             primaries.forEach(writer::excuse);
-            primaries.forEach(scenario.faults()::kill);
+            scenario.faults().killTogether(primaries);
             for (Pod primary : primaries) {
                 checks.replaced(primary, HEALING);
             }
@@ -145,7 +145,7 @@ class FailureIT {
         CommonChecks checks = scenario.check(cluster);
 
         List<Pod> members = List.of(cluster.member(1, true), cluster.member(1, false));
-        members.forEach(scenario.faults()::kill);
+        scenario.faults().killTogether(members);
         for (Pod member : members) {
             checks.replaced(member, HEALING);
         }

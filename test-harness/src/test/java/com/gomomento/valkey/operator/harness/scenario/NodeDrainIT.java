@@ -17,6 +17,7 @@ class NodeDrainIT {
     void aNodeIsEmptiedUnderWrites(Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         Canaries canaries = cluster.writeCanaries();
+
         String node = cluster.member(0, true).getSpec().getNodeName();
         Kubectl kubectl = scenario.bench().kubectl();
         try (Writer writer = cluster.startWriter()) {
@@ -33,8 +34,8 @@ class NodeDrainIT {
                             "logs",
                             "--selector=app.kubernetes.io/instance=shop",
                             "--tail=-1"))
-                    .as("a primary that is told to end has a replica take over, and nobody waits for an election")
-                    .contains("Forced failover primary request accepted");
+                    .as("the operator or the ending primary has a replica take over, and nobody waits for an election")
+                    .containsPattern("(Manual|Forced) failover (user|primary) request accepted");
             writer.stop();
             writer.assertNothingLost();
         } finally {

@@ -82,7 +82,7 @@ class StalledRollIT {
         wishMemory(scenario, "900Gi");
         cluster.awaitMessage("Insufficient memory", TELLING);
         int before = scenario.history().statuses(cluster.name()).size();
-        List.of(cluster.member(2, true), cluster.member(2, false)).forEach(scenario.faults()::kill);
+        scenario.faults().killTogether(List.of(cluster.member(2, true), cluster.member(2, false)));
         // Of the four others, one is to be replaced. The slots may be served again within the second.
         ClusterView told = Patience.untilFound(
                 TELLING,

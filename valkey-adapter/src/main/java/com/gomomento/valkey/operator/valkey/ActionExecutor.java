@@ -255,8 +255,7 @@ final class ActionExecutor {
      * Sets directives and reads them back in the same round trip, so that no other client can change them in between.
      */
     private ActionResult setDirectives(Seen seen, ValkeyAction.SetDirectives action) {
-        List<String> set = new ArrayList<>(List.of("CONFIG", "SET"));
-        action.changes().forEach((name, value) -> set.addAll(List.of(name, value)));
+        List<String> set = ReportReader.configSet(action.changes());
         try {
             List<Reply> replies = ask(
                     seen, List.of(set, ReportReader.configGet(action.changes().keySet())), StandardCharsets.UTF_8);

@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +90,7 @@ final class Certificates implements TlsPort {
     }
 
     private boolean set(Target server, Map<String, String> directives) throws NoAnswer {
-        List<String> command = new ArrayList<>(List.of("CONFIG", "SET"));
-        directives.forEach((name, value) -> command.addAll(List.of(name, value)));
+        List<String> command = ReportReader.configSet(directives);
         return !(connections
                         .to(server)
                         .ask(List.of(command), settings.command())

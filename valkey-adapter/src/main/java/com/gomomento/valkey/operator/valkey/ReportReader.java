@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -49,6 +50,13 @@ final class ReportReader {
         List<String> question = new ArrayList<>(List.of("CONFIG", "GET"));
         question.addAll(directives);
         return List.copyOf(question);
+    }
+
+    /** The command that sets all of these directives or none. */
+    static List<String> configSet(Map<String, String> directives) {
+        List<String> command = new ArrayList<>(List.of("CONFIG", "SET"));
+        directives.forEach((name, value) -> command.addAll(List.of(name, value)));
+        return List.copyOf(command);
     }
 
     /** Reads the answer to {@link #configGet}. */

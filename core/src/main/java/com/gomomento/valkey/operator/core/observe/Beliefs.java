@@ -2,8 +2,10 @@ package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -50,5 +52,12 @@ public record Beliefs(SortedMap<NodeId, MemberBelief> byId) {
     /** Returns the number of members in the list, 1 or more. */
     public int size() {
         return byId.size();
+    }
+
+    /** Returns the lines of the nodes that vote in an election: the primaries with slots. */
+    public List<MemberBelief> voters() {
+        return all().stream()
+                .filter(line -> line.role() == Role.PRIMARY && !line.slots().isEmpty())
+                .toList();
     }
 }

@@ -174,10 +174,8 @@ public final class Guards {
     public static boolean keepsMajority(Reachable now, NodeId forgotten) {
         int voters = 0;
         int reached = 0;
-        for (MemberBelief line : now.view().all()) {
-            if (line.role() == Role.PRIMARY
-                    && !line.slots().isEmpty()
-                    && !line.id().equals(forgotten)) {
+        for (MemberBelief line : now.view().voters()) {
+            if (!line.id().equals(forgotten)) {
                 voters++;
                 reached += line.health() == Health.OK ? 1 : 0;
             }

@@ -116,6 +116,11 @@ final class AccessStep {
         return Objects.requireNonNull(servers.get(server)).id();
     }
 
+    /** True if a member has answered with this node id. What is remembered of any other server does not count. */
+    boolean answersAs(NodeName member, NodeId server) {
+        return servers.containsKey(member) && id(member).equals(server);
+    }
+
     /** Returns the members whose servers run, or may be reading their files just now. */
     Set<NodeName> members() {
         Set<NodeName> members = new TreeSet<>(servers.keySet());

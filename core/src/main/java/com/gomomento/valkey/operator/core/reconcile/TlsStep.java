@@ -53,8 +53,8 @@ final class TlsStep {
         this.mounted = step.view().certificates().or(known::mounted);
         this.checks = new TreeMap<>(known.certificates());
         checks.entrySet()
-                .removeIf(check -> !step.servers().containsKey(check.getKey())
-                        || !step.id(check.getKey()).equals(check.getValue().server()));
+                .removeIf(check ->
+                        !step.answersAs(check.getKey(), check.getValue().server()));
     }
 
     /** Returns how to verify the servers of a cluster; empty without TLS. Until pods have files, no server is trusted. */
@@ -76,15 +76,17 @@ final class TlsStep {
         Set<NodeName> lagging = new TreeSet<>(members);
         renewal.ifPresent(files -> load(files.offered()).forEach(lagging::remove));
         Optional<MountedCertificates> next = mounted;
+        boolean unfinished = false;
         if (secret instanceof Examination.Sound wanted) {
+            MountedCertificates goal = Renewal.first(wanted, now);
             Renewal.Uptake some = lagging.equals(members) ? Renewal.Uptake.NONE : Renewal.Uptake.SOME;
             next = Optional.of(renewal.filter(_ -> !members.isEmpty())
                     .map(files -> files.next(wanted, lagging.isEmpty() ? Renewal.Uptake.ALL : some, now))
-                    .orElseGet(() -> Renewal.first(wanted, now)));
+                    .orElse(goal));
+            unfinished = !next.equals(Optional.of(goal));
         }
         boolean changes = next.isPresent() && !next.equals(step.view().certificates());
-        boolean unfinished =
-                secret instanceof Examination.Sound wanted && !next.equals(Optional.of(Renewal.first(wanted, now)));
+
         if (changes
                 || unfinished
                 || lagging.stream().anyMatch(name -> step.servers().containsKey(name))) {

@@ -47,8 +47,8 @@ final class UsersOnServers {
         this.rulings = rulings;
         this.checks = new TreeMap<>(known.users());
         checks.entrySet()
-                .removeIf(check -> !step.servers().containsKey(check.getKey())
-                        || !step.id(check.getKey()).equals(check.getValue().server()));
+                .removeIf(check ->
+                        !step.answersAs(check.getKey(), check.getValue().server()));
     }
 
     SortedMap<NodeName, AccessLedger.UsersCheck> checks() {

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.rescue;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
@@ -143,7 +142,7 @@ public final class Judge {
         if (down > Duration.between(evidence.sign().at(), now).toSeconds() + ROUNDING_SECONDS) {
             return new Verdict.Leave(name + " had lost its link " + down + " s ago");
         }
-        List<MemberBelief> voters = voters(heir).toList();
+        List<MemberBelief> voters = heir.view().voters();
         if (voters.stream().noneMatch(line -> line.id().equals(primary.id()))) {
             return new Verdict.Leave("it has no slots any more");
         }
@@ -190,15 +189,10 @@ public final class Judge {
     private static Stream<NodeName> otherVoters(
             Suspect primary, SortedMap<NodeName, NodeReport> siblings, Predicate<MemberBelief> which) {
         return replicas(primary, siblings).values().stream()
-                .flatMap(Judge::voters)
+                .flatMap(replica -> replica.view().voters().stream())
                 .filter(line -> !line.id().equals(primary.id()) && which.test(line))
                 .flatMap(line -> nameOf(line, primary))
                 .distinct();
-    }
-
-    private static Stream<MemberBelief> voters(Reachable replica) {
-        return replica.view().all().stream()
-                .filter(line -> line.role() == Role.PRIMARY && !line.slots().isEmpty());
     }
 
     private static Stream<NodeName> nameOf(MemberBelief line, Suspect primary) {

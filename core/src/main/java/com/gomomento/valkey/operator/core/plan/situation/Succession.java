@@ -1,12 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -124,9 +121,6 @@ public final class Succession {
 
     /** Returns the primaries that can vote, in the replica's view. */
     public static List<MemberBelief> voters(Member replica) {
-        Beliefs beliefs = replica.answer().map(Reachable::view).orElseThrow();
-        return beliefs.all().stream()
-                .filter(line -> line.role() == Role.PRIMARY && !line.slots().isEmpty())
-                .toList();
+        return replica.answer().orElseThrow().view().voters();
     }
 }

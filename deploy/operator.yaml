@@ -55,6 +55,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [delete]
+  # Tells of scaling, failovers and other turning points.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create, patch]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch]
@@ -85,6 +89,8 @@ metadata:
 data:
   # For clusters without a zoneSpread of their own: bestEffort or required.
   defaultZoneSpread: bestEffort
+  # Serves the operator's own metrics. Without it, no port is open.
+  # metricsPort: "8080"
 ---
 apiVersion: apps/v1
 kind: Deployment

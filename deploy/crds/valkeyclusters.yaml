@@ -283,8 +283,8 @@ spec:
                 autoscaling:
                   type: object
                   description: >-
-                    Lets the operator choose the number of shards by the members' utilization. This version does not support it
-                    yet, and it has no effect.
+                    Lets the operator choose the number of shards by the members' utilization. Then spec.shards is only the
+                    first size, and status.autoscaling has the present one.
                   required: [minShards, maxShards]
                   x-kubernetes-validations:
                     - rule: self.minShards <= self.maxShards
@@ -326,13 +326,13 @@ spec:
                         stabilizationSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds the need must last before a change.
+                          description: How many seconds the need must last before a change; 0 to 86400, 60 if it is not set.
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds to wait after the last change.
+                          description: How many seconds to wait after the last change; 0 to 86400, 120 if it is not set.
                           minimum: 0
                           maximum: 86400
                     scaleIn:
@@ -346,13 +346,13 @@ spec:
                         stabilizationSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds the need must last before a change.
+                          description: How many seconds the need must last before a change; 0 to 86400, 900 if it is not set.
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds to wait after the last change.
+                          description: How many seconds to wait after the last change; 0 to 86400, 900 if it is not set.
                           minimum: 0
                           maximum: 86400
                 paused:
@@ -465,6 +465,18 @@ spec:
                 selector:
                   type: string
                   description: Label selector for the pods of the primaries, one for each shard. Autoscalers count these pods.
+                autoscaling:
+                  type: object
+                  description: The size that the operator has chosen. While spec.autoscaling is set, it counts in place of spec.shards.
+                  properties:
+                    shards:
+                      type: integer
+                      format: int32
+                      description: Number of shards.
+                    lastScaleTime:
+                      type: string
+                      format: date-time
+                      description: When the last change began.
                 formedAt:
                   type: string
                   format: date-time

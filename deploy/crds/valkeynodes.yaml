@@ -27,6 +27,10 @@ spec:
         - {name: Lifecycle, type: string, jsonPath: .status.lifecycle}
         - {name: IP, type: string, jsonPath: .status.podIP}
         - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+        - {name: CPU%, type: number, jsonPath: .status.utilization.cpuPercent, priority: 1}
+        - {name: Memory%, type: number, jsonPath: .status.utilization.memoryPercent, priority: 1}
+        - {name: Ops/s, type: number, jsonPath: .status.utilization.opsPerSecond, priority: 1}
+        - {name: Sampled, type: date, jsonPath: .status.utilization.sampledAt, priority: 1}
       schema:
         openAPIV3Schema:
           type: object
@@ -91,8 +95,7 @@ spec:
                 utilization:
                   type: object
                   description: >-
-                    The last sample of the member's load. If no newer one was taken, it keeps its time. This version does not
-                    take samples yet.
+                    The last sample of the member's load. If no newer one was taken, it keeps its time. One is taken every 30 s.
                   properties:
                     cpuPercent:
                       type: number
@@ -110,7 +113,7 @@ spec:
                       description: The server's maxmemory.
                     opsPerSecond:
                       type: number
-                      description: Commands per second.
+                      description: Commands of clients per second. On a replica, keys read per second.
                     connectedClients:
                       type: integer
                       format: int64

@@ -46,7 +46,13 @@ command_up() {
             prepare_parts operator
             with_instance 900 bring_up
             ;;
-        *) die "up: '$1' is not known; allowed is --bare" ;;
+        --monitoring)
+            command_up
+            ensure_prometheus
+            build_monitor kube-state-metrics k8s.io/kube-state-metrics/v2
+            with_instance 900 start_monitoring
+            ;;
+        *) die "up: '$1' is not known; allowed is --bare or --monitoring" ;;
     esac
 }
 

@@ -41,6 +41,7 @@ instance_state() {
         if ! process_of "$name" >/dev/null; then
             case $name in
                 node*) state=degraded ;;
+                monitor-*) ;; # the instance works without them
                 *)
                     echo broken
                     return

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev test: the tiers, each of which can be run alone, and a line for each in the end.
 #
-#   shell   shellcheck over every shell script
+#   shell   shellcheck over every shell script, and promtool over the alert rules
 #   quick   the whole Maven build with its unit tests, and whether its null check refuses anything
 #   local   ./dev itself: starts, kills, ends instances and looks for what is left
 #   it      integration tests (*IT) on the real Kubernetes, in an instance of their own
@@ -83,7 +83,10 @@ command_test_tier() {
     shift
     ensure_jdk25
     case $tier in
-        shell) test_shell ;;
+        shell)
+            test_shell
+            test_rules
+            ;;
         quick)
             maven verify
             "$ROOT/test-harness/canary/check.sh"

@@ -10,8 +10,10 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -56,6 +58,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final StatusWriter status;
     private final OwnedWriter writer;
     private final ReferencedSecrets secrets;
+    private final EventWriter events;
+    private final LoadPort load;
     private final Duration patience;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
@@ -68,6 +72,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         KnownCredentials known = new KnownCredentials();
         this.watches = new Watches(api, mirror, writer, journal, clock, pace);
         this.observer = new Observer(mirror, new LateReferences(api, mirror), known);
+        this.events = new EventWriter(api, journal, clock);
+        this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.status = new StatusWriter(writer, mirror, clock);
         this.executor = new ActionExecutor(writer, status, mirror, known);
     }
@@ -245,11 +251,22 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return status.publish(owner, observed, wanted);
     }
 
+    @Override
+    public void announce(ClusterDeclaration owner, ClusterEvent event) {
+        events.announce(owner, event);
+    }
+
+    /** Returns the port for utilization and autoscaling. Use it only after {@link #awaitSynced} returned true. */
+    public LoadPort load() {
+        return load;
+    }
+
     /** Stops all watches and calls. */
     @Override
     public void close() {
         watches.close();
         secrets.close();
+        events.close();
         threads.shutdownNow();
         api.close();
     }

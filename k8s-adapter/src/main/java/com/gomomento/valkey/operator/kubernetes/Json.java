@@ -99,6 +99,7 @@ final class Json {
             case Boolean flag -> generator.writeBoolean(flag);
             case Integer number -> generator.writeNumber(number);
             case Long number -> generator.writeNumber(number);
+            case Double number -> generator.writeNumber(number);
             default -> throw new IllegalArgumentException("no JSON for " + value.getClass());
         }
     }

@@ -19,7 +19,9 @@ import java.util.function.Supplier;
  */
 final class OwnedWriter {
 
-    private static final String MANAGER = "?fieldManager=" + Markers.OPERATOR;
+    static final String OLD_CRDS = "the CRDs are older than this operator: kubectl apply -f deploy/crds";
+
+    static final String MANAGER = "?fieldManager=" + Markers.OPERATOR;
 
     private static final int FORBIDDEN = 403;
 

@@ -7,9 +7,11 @@ import com.gomomento.valkey.operator.logging.Span;
 import com.gomomento.valkey.operator.logging.Spans;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -31,13 +33,21 @@ final class Fleet implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofSeconds(30);
 
-    private final Logger log = LoggerFactory.getLogger("operator.controller");
-    private final ReconcileLoop loop;
+    private static final Logger LOG = LoggerFactory.getLogger("operator.controller");
+    private final Step loop;
+    private final Function<ClusterKey, Runnable> sampler;
     private final Clock clock;
     private final Map<ClusterKey, Runner> runners = new HashMap<>();
     private boolean closed;
 
-    Fleet(ReconcileLoop loop, Clock clock) {
+    /** See {@link ReconcileLoop#step}. */
+    interface Step {
+        ReconcileLoop.Outcome step(ClusterKey key, Ledger ledger, InstantSource clock);
+    }
+
+    /** What {@code sampler} returns for a cluster runs on a second thread, and is interrupted when the cluster is gone. */
+    Fleet(Step loop, Function<ClusterKey, Runnable> sampler, Clock clock) {
+        this.sampler = sampler;
         this.loop = loop;
         this.clock = clock;
     }
@@ -92,6 +102,7 @@ final class Fleet implements AutoCloseable {
         }
 
         private void run() {
+            Thread sampling = Thread.ofVirtual().name("sample " + key).start(sampler.apply(key));
             try {
                 Optional<String> reason = mailbox.take(Duration.ZERO);
                 while (reason.isPresent()) {
@@ -101,6 +112,8 @@ final class Fleet implements AutoCloseable {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            } finally {
+                sampling.interrupt();
             }
         }
 
@@ -120,10 +133,7 @@ final class Fleet implements AutoCloseable {
                     retry = FIRST_RETRY;
                     return outcome;
                 } catch (Throwable thrown) {
-                    log.atError()
-                            .addKeyValue("cluster_name", key.name())
-                            .setCause(thrown)
-                            .log("broken invariant, requeuing");
+                    logBug(key, thrown);
                     retry = retry.multipliedBy(2).compareTo(LAST_RETRY) < 0 ? retry.multipliedBy(2) : LAST_RETRY;
                     return new ReconcileLoop.Outcome(ledger, retry, false);
                 }
@@ -136,7 +146,11 @@ final class Fleet implements AutoCloseable {
         Spans.in(span(key, "connection to primary ended"), work);
     }
 
-    private static Span span(ClusterKey key, String reason) {
+    static void logBug(ClusterKey key, Throwable thrown) {
+        LOG.atError().addKeyValue("cluster_name", key.name()).setCause(thrown).log("broken invariant, requeuing");
+    }
+
+    static Span span(ClusterKey key, String reason) {
         return Span.of(Level.INFO, "operator::controller", "reconciling object")
                 .with("object.ref", reference(key))
                 .with("object.reason", reason);

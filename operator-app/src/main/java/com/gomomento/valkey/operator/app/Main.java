@@ -1,5 +1,9 @@
 package com.gomomento.valkey.operator.app;
 
+import com.gomomento.valkey.operator.core.plan.Planner;
+import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.kubernetes.Fabric8KubernetesPort;
 import com.gomomento.valkey.operator.kubernetes.KubernetesUnavailableException;
@@ -13,6 +17,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,8 +62,14 @@ public final class Main {
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
         GlideValkeyPort valkey =
                 new GlideValkeyPort(GlideValkeyPort.Settings.DEFAULT, Clock.systemUTC(), Fleet::onHangUp);
-        ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, new SlfJournal(), config.defaultZoneSpread());
-        Fleet fleet = new Fleet(loop, Clock.systemUTC());
+        Journal journal = new SlfJournal();
+        Fleet fleet = new Fleet(
+                steps(
+                        config,
+                        planning ->
+                                new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning)),
+                key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
+                Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
         kubernetes.start(fleet::wake);
         while (true) {
@@ -74,6 +85,20 @@ public final class Main {
                 }
             }
         }
+    }
+
+    private static Fleet.Step steps(OperatorConfig config, Function<Planning, ReconcileLoop> loop) {
+        if (config.metricsPort().isEmpty()) {
+            return loop.apply(Planner::plan)::step;
+        }
+        Metrics metrics = new Metrics();
+        try {
+            metrics.serve(config.metricsPort().get());
+        } catch (IOException e) {
+            // Clusters need their repairs more than anybody needs metrics.
+            LOG.atError().addKeyValue("error", String.valueOf(e.getMessage())).log("metrics port cannot be opened");
+        }
+        return metrics.counted(loop);
     }
 
     private static Optional<OperatorConfig> readConfig(Fabric8KubernetesPort kubernetes) throws InterruptedException {

@@ -1,15 +1,18 @@
 package com.gomomento.valkey.operator.app;
 
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The settings in the ConfigMap {@code valkey-operator-config}. They are read once, at start.
  *
  * @param defaultZoneSpread for clusters without a {@code zoneSpread} of their own; {@code bestEffort} by default
+ * @param metricsPort 1024 to 65535; by default no port is open
  */
-record OperatorConfig(ZoneSpread defaultZoneSpread) {
+record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPort) {
 
     /** The name of the ConfigMap. It is in the operator's own namespace. */
     static final String CONFIG_MAP = "valkey-operator-config";
@@ -27,8 +30,21 @@ record OperatorConfig(ZoneSpread defaultZoneSpread) {
         return Stream.of(ZoneSpread.values())
                 .filter(value -> value.word().equals(spread))
                 .findFirst()
-                .map(OperatorConfig::new)
+                .map(value -> new OperatorConfig(
+                        value, port(data.getOrDefault("metricsPort", "").strip())))
                 .orElseThrow(() -> new IllegalArgumentException(DEFAULT_ZONE_SPREAD + " of ConfigMap " + CONFIG_MAP
                         + " is '" + spread + "', allowed is bestEffort or required"));
+    }
+
+    private static Optional<Integer> port(String text) {
+        if (text.isEmpty() || text.equals("0")) {
+            return Optional.empty();
+        }
+        int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+        Check.that(
+                port >= 1024 && port <= 65535,
+                "metricsPort of ConfigMap " + CONFIG_MAP + " is '" + text
+                        + "', allowed is 1024 to 65535, or 0 for none");
+        return Optional.of(port);
     }
 }

@@ -39,7 +39,7 @@ class FleetTest {
     void aClusterThatIsGoneCausesOneStepForEachWakeUp() throws InterruptedException {
         Empty kubernetes = new Empty();
         ReconcileLoop loop = new ReconcileLoop(kubernetes, new NoServers(), new SlfJournal(), ZoneSpread.BEST_EFFORT);
-        try (Fleet fleet = new Fleet(loop, Clock.systemUTC())) {
+        try (Fleet fleet = new Fleet(loop::step, _ -> () -> {}, Clock.systemUTC())) {
             kubernetes.meanwhile = () -> fleet.wake(KEY, "related object updated");
             fleet.wake(KEY, "object updated");
             assertThat(kubernetes.looks.tryAcquire(2, 10, TimeUnit.SECONDS)).isTrue();
@@ -65,7 +65,7 @@ class FleetTest {
             throw new IllegalStateException("a shard without a number");
         };
         ReconcileLoop loop = new ReconcileLoop(kubernetes, new NoServers(), new SlfJournal(), ZoneSpread.BEST_EFFORT);
-        try (Fleet fleet = new Fleet(loop, Clock.systemUTC())) {
+        try (Fleet fleet = new Fleet(loop::step, _ -> () -> {}, Clock.systemUTC())) {
             fleet.wake(KEY, "object updated");
             assertThat(kubernetes.looks.tryAcquire(10, TimeUnit.SECONDS))
                     .as("a second step")

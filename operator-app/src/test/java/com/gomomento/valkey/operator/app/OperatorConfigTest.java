@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +28,15 @@ class OperatorConfigTest {
         assertThatThrownBy(() -> OperatorConfig.parse(Map.of("defaultZoneSpread", "sideways")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("defaultZoneSpread", "'sideways'", "bestEffort or required");
+    }
+
+    @Test
+    void refusesAPortThatItCannotOpen() {
+        for (String port : List.of("80", "65536", "-1", "yes", "99999999999")) {
+            assertThatThrownBy(() -> OperatorConfig.parse(Map.of("metricsPort", port)))
+                    .hasMessageContaining("'" + port + "', allowed is 1024 to 65535");
+        }
+        assertThat(OperatorConfig.parse(Map.of("metricsPort", " 8080\n")).metricsPort())
+                .contains(8080);
     }
 }

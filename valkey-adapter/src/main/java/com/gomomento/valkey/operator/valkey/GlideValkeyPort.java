@@ -210,11 +210,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         }
     }
 
-    /**
-     * Reads the load counters of all targets at the same time.
-     *
-     * @return one sample for each target that answered
-     */
+    @Override
     public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
         return fanOut.byName(targets, settings.longestObservation(), this::sample);
     }

@@ -99,7 +99,7 @@ final class InfoText {
     }
 
     /** The value of {@code name}. What only refines a plan must not make a node count as unreachable, so it may be missing. */
-    private long orZero(String name) throws MalformedReply {
+    long orZero(String name) throws MalformedReply {
         return find(name).isPresent() ? count(name) : 0;
     }
 

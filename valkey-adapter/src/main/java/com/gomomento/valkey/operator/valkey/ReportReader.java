@@ -144,7 +144,7 @@ final class ReportReader {
                 info.load());
     }
 
-    private static Role role(InfoText info) throws MalformedReply {
+    static Role role(InfoText info) throws MalformedReply {
         String role = info.text("role");
         return switch (role) {
             case "master" -> Role.PRIMARY;

@@ -22,6 +22,8 @@ class LoadReaderTest {
             # CPU
             used_cpu_sys:0.25
             used_cpu_user:0.50
+            # Replication
+            role:master
             # Stats
             total_commands_processed:871
             total_net_input_bytes:31457

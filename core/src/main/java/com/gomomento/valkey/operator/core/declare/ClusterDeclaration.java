@@ -23,7 +23,7 @@ import java.util.SortedMap;
  * @param formedAt {@code status.formedAt}, written just before the first slot is claimed; empty if the cluster never
  *     served
  * @param configRef name of a ValkeyConfig
- * @param shards {@code spec.shards}
+ * @param shards {@code spec.shards}, or the size that autoscaling has chosen
  * @param replicasPerShard {@code spec.replicasPerShard}
  * @param acl {@code spec.acl}, the client users
  * @param tlsSecret name of the Secret in {@code spec.tls.secretRef}

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Role;
 import java.time.Instant;
 
 /**
@@ -16,8 +17,10 @@ import java.time.Instant;
  * @param memoryMaxBytes {@code maxmemory}, or 0 for no limit
  * @param commands commands processed since the process started
  * @param connectedClients clients connected at this moment
- * @param networkInBytes bytes read since the process started
- * @param networkOutBytes bytes written since the process started
+ * @param networkInBytes bytes read from clients since the process started
+ * @param networkOutBytes bytes written to clients since the process started
+ * @param role a replica counts the keys that were read as its commands, because its own counter includes replication
+ * @param imports grows while slots arrive. The other counters mix that work with that of clients.
  */
 public record LoadSample(
         String runId,
@@ -29,7 +32,9 @@ public record LoadSample(
         long commands,
         long connectedClients,
         long networkInBytes,
-        long networkOutBytes) {
+        long networkOutBytes,
+        Role role,
+        long imports) {
 
     /** Refuses a blank run id and negative numbers. */
     public LoadSample {
@@ -42,5 +47,32 @@ public record LoadSample(
         Check.atLeast("clients", 0, connectedClients);
         Check.atLeast("bytes read", 0, networkInBytes);
         Check.atLeast("bytes written", 0, networkOutBytes);
+    }
+
+    /** Creates the sample of a primary that has never received slots. */
+    public LoadSample(
+            String runId,
+            Instant takenAt,
+            long serverTimeMicros,
+            double cpuSeconds,
+            long memoryUsedBytes,
+            long memoryMaxBytes,
+            long commands,
+            long connectedClients,
+            long networkInBytes,
+            long networkOutBytes) {
+        this(
+                runId,
+                takenAt,
+                serverTimeMicros,
+                cpuSeconds,
+                memoryUsedBytes,
+                memoryMaxBytes,
+                commands,
+                connectedClients,
+                networkInBytes,
+                networkOutBytes,
+                Role.PRIMARY,
+                0);
     }
 }

@@ -37,14 +37,16 @@ public record Utilization(
      * Returns the load between two samples of one member.
      *
      * @param cpus CPUs of the member, above 0; 0.5 is half a core
-     * @return empty if the samples can't be compared, because the server restarted, its counters were reset, or its
-     *     clock did not advance
+     * @return empty if the samples can't be compared, because the server restarted, changed its role or received slots, its
+     *     counters were reset, or its clock did not advance
      */
     public static Optional<Utilization> between(LoadSample earlier, LoadSample later, double cpus) {
         Check.that(cpus > 0 && Double.isFinite(cpus), "cpus is " + cpus + ", allowed is more than 0");
         long micros = later.serverTimeMicros() - earlier.serverTimeMicros();
         boolean comparable = later.runId().equals(earlier.runId())
                 && micros > 0
+                && later.role() == earlier.role()
+                && later.imports() == earlier.imports()
                 && later.cpuSeconds() >= earlier.cpuSeconds()
                 && later.commands() >= earlier.commands()
                 && later.networkInBytes() >= earlier.networkInBytes()

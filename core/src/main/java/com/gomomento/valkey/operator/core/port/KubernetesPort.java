@@ -69,6 +69,9 @@ public interface KubernetesPort {
      */
     ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status);
 
+    /** Records an Event on the ValkeyCluster. Returns at once; an Event that can't be written is dropped. */
+    default void announce(ClusterDeclaration owner, ClusterEvent event) {}
+
     /** The result of {@link #observe}. */
     sealed interface Snapshot {}
 

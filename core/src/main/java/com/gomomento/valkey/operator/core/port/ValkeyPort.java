@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
+import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import java.util.Collections;
@@ -61,6 +62,11 @@ public interface ValkeyPort {
      */
     default Optional<FailoverPort> failovers() {
         return Optional.empty();
+    }
+
+    /** Reads the load counters of all targets in parallel. Returns a sample for each target that answered. */
+    default SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
+        return new TreeMap<>();
     }
 
     /** Returns the means to change users on running servers. Without them, only new pods get changed users. */

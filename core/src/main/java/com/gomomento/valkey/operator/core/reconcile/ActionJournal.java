@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,17 @@ final class ActionJournal {
                         resize.memory());
             case ValkeyAction command -> Optional.of(ofCommand(key, command));
         };
+    }
+
+    /** Returns the warning about a write that is not known to have been made. */
+    static Optional<Journal.Entry> failure(ClusterKey key, String action, ActionResult result) {
+        Optional<String> error = switch (result) {
+            case ActionResult.Rejected(String reason) -> Optional.of(reason);
+            case ActionResult.Unknown(String reason) -> Optional.of(reason);
+            case ActionResult.Applied _, ActionResult.AlreadyDone _, ActionResult.Told _ -> Optional.empty();
+        };
+        return error.map(words -> of(
+                Journal.Level.WARN, key, CONTROLLER, "reconcile error, requeuing", "action", action, "error", words));
     }
 
     /** Returns the line for a write to a Secret. */

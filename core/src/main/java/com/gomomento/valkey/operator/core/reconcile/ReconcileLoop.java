@@ -124,7 +124,7 @@ public final class ReconcileLoop {
                 }
                 Plan plan = Planner.halted(declaration, published, reason, ledger, now);
                 plan.events().forEach(journal::record);
-                publish(declaration, published, plan.status());
+                publish(declaration, published, plan);
                 yield new Outcome(plan.ledger(), plan.requeueAfter(), false);
             }
             case KubernetesPort.Present present
@@ -163,13 +163,13 @@ public final class ReconcileLoop {
         // fails, nothing is done.
         boolean tellFirst = !plan.status().loss().equals(present.published().flatMap(ClusterStatus::loss));
         Instant planned = clock.instant().minus(delay);
-        boolean goOn = !tellFirst || publish(declaration, present.published(), plan.status());
+        boolean goOn = !tellFirst || publish(declaration, present.published(), plan);
         Results results = goOn
                 ? execute(declaration, plan, observation, targets, () -> Duration.between(planned, clock.instant()))
                 : new Results(new LinkedHashMap<>());
         Instant done = clock.instant();
         if (!tellFirst) {
-            publish(declaration, present.published(), plan.status());
+            publish(declaration, present.published(), plan);
         }
         return new Outcome(
                 plan.ledger()
@@ -182,17 +182,16 @@ public final class ReconcileLoop {
     }
 
     /** Publishes the status. Returns true if it is known to be in force. */
-    private boolean publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, ClusterStatus status) {
-        ActionResult published = kubernetes.publish(declaration, observed, status);
-        if (published instanceof ActionResult.Rejected(String reason)) {
-            warn(declaration.key(), "write status", reason);
-            return false;
+    private boolean publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {
+        ActionResult published = kubernetes.publish(declaration, observed, plan.status());
+        // Of two operators, only one succeeds in changing the status. So each change is announced once.
+        if (published instanceof ActionResult.Applied) {
+            TurningPoints.between(observed, plan.status(), plan.reasons())
+                    .forEach(event -> kubernetes.announce(declaration, event));
         }
-        if (published instanceof ActionResult.Unknown(String reason)) {
-            warn(declaration.key(), "write status", reason);
-            return false;
-        }
-        return true;
+        Optional<Journal.Entry> failure = ActionJournal.failure(declaration.key(), "write status", published);
+        failure.ifPresent(journal::record);
+        return failure.isEmpty();
     }
 
     private static Optional<ClusterSpec> usableSpec(Resolution resolution, Ledger ledger) {

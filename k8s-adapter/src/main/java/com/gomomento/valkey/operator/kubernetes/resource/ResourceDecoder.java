@@ -104,7 +104,7 @@ public final class ResourceDecoder {
                 object.deleting(),
                 root.object("status").time("formedAt"),
                 spec.requiredText("configRef"),
-                spec.requiredInteger("shards"),
+                ShardFields.of(object).inForce(),
                 spec.integer("replicasPerShard").orElse(0),
                 readUsers(spec),
                 readTlsSecret(spec),

@@ -1,11 +1,13 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.Utilization;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import java.time.Instant;
@@ -22,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * Writes the operator's part of custom resources, as a JSON merge patch (RFC 7386). A value that no longer exists is
- * written as null, which removes it. Fields with other writers, {@code formedAt} and {@code utilization}, are left out
+ * written as null, which removes it. Fields with other writers, such as {@code formedAt}, are left out
  * and so stay as they are.
  */
 public final class ResourceEncoder {
@@ -59,6 +61,42 @@ public final class ResourceEncoder {
         SequencedMap<String, Object> json = new LinkedHashMap<>();
         json.put("formedAt", time(formedAt));
         return json;
+    }
+
+    /** A {@code status} of a ValkeyCluster with only {@code autoscaling}. */
+    public static SequencedMap<String, Object> scale(Optional<Scale> scale) {
+        SequencedMap<String, Object> json = new LinkedHashMap<>();
+        putOrNull(json, "autoscaling", scale.map(chosen -> {
+            SequencedMap<String, Object> fields = new LinkedHashMap<>();
+            fields.put("shards", chosen.shards());
+            putOrNull(fields, "lastScaleTime", chosen.lastScaleTime().map(ResourceEncoder::time));
+            return fields;
+        }));
+        return json;
+    }
+
+    /** A {@code status} of a ValkeyNode with only {@code utilization}. */
+    public static Map<String, Object> utilization(Utilization sample) {
+        SequencedMap<String, Object> json = new LinkedHashMap<>();
+        json.put("cpuPercent", tenths(sample.cpuPercent()));
+        putOrNull(
+                json,
+                "memoryPercent",
+                sample.memoryPercent().stream()
+                        .mapToObj(ResourceEncoder::tenths)
+                        .findFirst());
+        json.put("memoryUsedBytes", sample.memoryUsedBytes());
+        json.put("memoryMaxBytes", sample.memoryMaxBytes());
+        json.put("opsPerSecond", tenths(sample.opsPerSecond()));
+        json.put("connectedClients", sample.connectedClients());
+        json.put("networkInBytesPerSecond", Math.round(sample.networkInBytesPerSecond()));
+        json.put("networkOutBytesPerSecond", Math.round(sample.networkOutBytesPerSecond()));
+        json.put("sampledAt", time(sample.sampledAt()));
+        return Map.of("utilization", json);
+    }
+
+    private static double tenths(double value) {
+        return Math.round(value * 10) / 10.0;
     }
 
     /** The {@code spec} of a ValkeyNode. */
@@ -160,7 +198,7 @@ public final class ResourceEncoder {
         return instant.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private static void putOrNull(SequencedMap<String, Object> json, String name, Optional<String> value) {
+    private static void putOrNull(SequencedMap<String, Object> json, String name, Optional<?> value) {
         json.put(name, value.orElse(null));
     }
 

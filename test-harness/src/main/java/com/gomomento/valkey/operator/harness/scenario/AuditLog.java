@@ -40,6 +40,7 @@ public final class AuditLog {
      * @param name empty for lists
      * @param code of the answer
      * @param forbidden it lacked a right; an admission rule refuses with 403 too, and is not meant
+     * @param report it writes a sample of utilization or an Event
      */
     public record Request(
             String at,
@@ -49,11 +50,12 @@ public final class AuditLog {
             String namespace,
             String name,
             int code,
-            boolean forbidden) {
+            boolean forbidden,
+            boolean report) {
 
-        /** Whether it would change something. */
+        /** Whether it would change something other than a report. */
         public boolean isWrite() {
-            return !READS.contains(verb);
+            return !READS.contains(verb) && !report;
         }
 
         @Override
@@ -115,6 +117,8 @@ public final class AuditLog {
                 event.path("annotations")
                         .path("authorization.k8s.io/decision")
                         .asText()
-                        .equals("forbid"));
+                        .equals("forbid"),
+                object.path("resource").asText().equals("events")
+                        || event.path("requestURI").asText().endsWith("fieldManager=valkey-operator-utilization"));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param uid of the object
  * @param generation of the spec
  * @param deleting whether it was told to go
- * @param shards wished
+ * @param shards wished, by the user or by autoscaling
  * @param replicasPerShard wished
  * @param state such as {@code Active}
  * @param message what is waited for
@@ -84,7 +84,10 @@ public record ClusterView(
                 metadata.path("uid").asText(),
                 metadata.path("generation").asLong(),
                 metadata.has("deletionTimestamp"),
-                spec.path("shards").asInt(),
+                spec.has("autoscaling")
+                        ? status.path("desiredNodes").asInt()
+                                / (1 + spec.path("replicasPerShard").asInt())
+                        : spec.path("shards").asInt(),
                 spec.path("replicasPerShard").asInt(),
                 status.path("state").asText(),
                 status.path("message").asText(),

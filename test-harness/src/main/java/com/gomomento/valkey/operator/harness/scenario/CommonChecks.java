@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -236,7 +237,7 @@ public final class CommonChecks {
                 .inNamespace(namespace)
                 .list()
                 .getItems());
-        all.addAll(cluster.records());
+
         all.addAll(client.services().inNamespace(namespace).list().getItems());
         all.addAll(client.configMaps().inNamespace(namespace).list().getItems());
         all.addAll(client.secrets().inNamespace(namespace).list().getItems());
@@ -256,6 +257,12 @@ public final class CommonChecks {
                         pod.getMetadata().getUid()
                                 + pod.getMetadata().getLabels()
                                 + pod.getMetadata().getAnnotations()));
+        cluster.records().forEach(record -> {
+            ObjectNode status = Json.tree(record).withObject("/status").without("utilization");
+            versions.put(
+                    "ValkeyNode/" + record.getMetadata().getName(),
+                    record.getMetadata().getUid() + status);
+        });
         return versions;
     }
 

@@ -134,6 +134,28 @@ public final class ValkeyClusterHandle {
                 .toList();
     }
 
+    /** Its Events, each as {@code REASON xCOUNT: MESSAGE}. */
+    public List<String> events() {
+        return client
+                .v1()
+                .events()
+                .inNamespace(namespace)
+                .withField("involvedObject.uid", view().uid())
+                .list()
+                .getItems()
+                .stream()
+                .map(event -> event.getReason() + " x" + event.getCount() + ": " + event.getMessage())
+                .toList();
+    }
+
+    /** Waits for a line of {@link #events} that begins so; returns it. */
+    public String awaitEvent(String start, Duration limit) {
+        return Patience.untilFound(
+                limit,
+                "the Event " + start,
+                () -> events().stream().filter(event -> event.startsWith(start)).findFirst());
+    }
+
     /** Addresses of its live pods, for clients. */
     public List<String> addresses() {
         return livePods().stream().map(pod -> pod.getStatus().getPodIP()).toList();

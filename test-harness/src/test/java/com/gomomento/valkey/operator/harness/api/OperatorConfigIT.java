@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.logs.LogLine;
 import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
+import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The operator's own configuration is invalid. */
+/** The operator's own configuration. */
 @ScenarioTest
 @LeavesOperatorAlone
 class OperatorConfigIT {
@@ -21,16 +26,7 @@ class OperatorConfigIT {
 
     @Test
     void anUnknownZoneSpreadStopsTheProcessAtItsStart(Scenario scenario) {
-        scenario.bench()
-                .client()
-                .resource(new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withName("valkey-operator-config")
-                        .withNamespace(scenario.namespace())
-                        .endMetadata()
-                        .addToData("defaultZoneSpread", "sideways")
-                        .build())
-                .create();
+        configure(scenario, "defaultZoneSpread", "sideways");
         try (GuestOperator guest = GuestOperator.watching(scenario, "sideways", Map.of("RUST_LOG", "info"))) {
             assertThat(guest.awaitEnd(END).getExitCode()).isEqualTo(1);
             assertThat(LogLine.problems(guest.printed(), onStandardError -> false))
@@ -42,5 +38,58 @@ class OperatorConfigIT {
                         .contains("defaultZoneSpread", "'sideways'", "bestEffort or required");
             });
         }
+    }
+
+    @Test
+    void metricsAreServedIfAskedFor(Scenario scenario) {
+        scenario.cluster("shop", 1, 0);
+        configure(scenario, "metricsPort", "8080");
+
+        try (GuestOperator guest = GuestOperator.watching(scenario, "metrics", Map.of("RUST_LOG", "info"))) {
+            guest.awaitRunning().awaitLine("ACL reconcile tick", END);
+            String path = "/api/v1/namespaces/" + scenario.namespace() + "/pods/"
+                    + guest.pod().getMetadata().getName() + ":8080/proxy/metrics";
+            Supplier<String> page = () -> scenario.bench().kubectl().run("get", "--raw", path);
+
+            Patience.until(
+                    END,
+                    "a step to be counted",
+                    () -> page.get().matches("(?s).*valkey_operator_reconcile_seconds_count [1-9].*"));
+            assertThat(page.get())
+                    .contains("valkey_operator_waiting_clusters{reason=\"blocked\"}")
+                    .doesNotContain("shop");
+        }
+    }
+
+    @Test
+    void asShippedNothingListens(Scenario scenario) throws IOException {
+        long process = scenario.bench().operator().processesOfOne().getFirst();
+
+        for (String table : List.of("tcp", "tcp6")) {
+            Path sockets = Path.of("/proc/" + process + "/net/" + table);
+            if (Files.exists(sockets)) {
+                assertThat(Files.readAllLines(sockets))
+                        .as("sockets in the state LISTEN")
+                        .noneMatch(line -> line.contains(":0000 0A "));
+            }
+        }
+        assertThat(scenario.bench().operator().pods())
+                .singleElement()
+                .satisfies(pod -> assertThat(pod.getSpec().getContainers())
+                        .allMatch(container -> container.getLivenessProbe() == null
+                                && container.getReadinessProbe() == null
+                                && container.getPorts().isEmpty()));
+    }
+
+    private static void configure(Scenario scenario, String key, String value) {
+        scenario.bench()
+                .kubectl()
+                .run(
+                        "-n",
+                        scenario.namespace(),
+                        "create",
+                        "configmap",
+                        "valkey-operator-config",
+                        "--from-literal=" + key + "=" + value);
     }
 }

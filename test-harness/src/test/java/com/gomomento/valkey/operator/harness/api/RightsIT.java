@@ -36,6 +36,7 @@ class RightsIT {
                     "reads past the mirror before a write that must not rest on old news"),
             Map.entry("valkeynodes.valkey.gomomento.com get", "reads past the mirror after a conflict"),
             Map.entry("secrets delete", "only a rotation of the internal passwords, which UsersIT makes"),
+            Map.entry("events patch", "only an Event that comes twice, as in EventsIT"),
             Map.entry("pods get", "reads past the mirror after a conflict"),
             Map.entry("services get", "reads past the mirror after a conflict"),
             Map.entry("secrets get", "reads past the mirror after a conflict"),

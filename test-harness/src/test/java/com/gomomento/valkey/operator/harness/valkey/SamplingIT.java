@@ -2,12 +2,16 @@ package com.gomomento.valkey.operator.harness.valkey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.SlotRange;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.GlideValkeyPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +54,43 @@ class SamplingIT {
                 LoadSample restarted = sample(port, busy);
                 assertThat(Utilization.between(later, restarted, 1.0)).isEmpty();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replicationAndMigrationAreNoLoadOfClients(Release release) {
+        try (ValkeyServers servers = new ValkeyServers();
+                GlideValkeyPort port = new GlideValkeyPort()) {
+            List<ValkeyServer> all = servers.start(release, 4);
+            TestCluster cluster = new TestCluster(port, all);
+            cluster.form(2);
+            List<LoadSample> earlier =
+                    all.stream().map(server -> sample(port, server)).toList();
+            try (RespConnection client = all.getFirst().connect(ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD)) {
+                for (int i = 0; i < 1000; i++) {
+                    client.call("SET", "{b}" + i, "x".repeat(1000));
+                }
+                client.call("WAIT", "1", "5000");
+            }
+            List<LoadSample> later =
+                    all.stream().map(server -> sample(port, server)).toList();
+
+            ToLongFunction<ToLongFunction<LoadSample>> growth =
+                    counter -> later.stream().mapToLong(counter).sum()
+                            - earlier.stream().mapToLong(counter).sum();
+            assertThat(growth.applyAsLong(LoadSample::commands)).isBetween(1000L, 1050L);
+            assertThat(growth.applyAsLong(LoadSample::networkInBytes)).isBetween(1_000_000L, 1_100_000L);
+            assertThat(growth.applyAsLong(LoadSample::networkOutBytes)).isLessThan(100_000L);
+
+            ValkeyAction.MoveSlots.Method method = release == Release.V9_1
+                    ? ValkeyAction.MoveSlots.Method.ATOMIC
+                    : ValkeyAction.MoveSlots.Method.KEY_BY_KEY;
+            cluster.move(all.get(0), all.get(1), SlotSet.of(List.of(new SlotRange(3300, 3300))), method);
+            assertThat(sample(port, all.get(0)).networkOutBytes() - later.get(0).networkOutBytes())
+                    .isLessThan(900_000L);
+            assertThat(Utilization.between(later.get(1), sample(port, all.get(1)), 1))
+                    .isEmpty();
         }
     }
 

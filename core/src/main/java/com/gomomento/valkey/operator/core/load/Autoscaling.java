@@ -1,0 +1,57 @@
+package com.gomomento.valkey.operator.core.load;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code spec.autoscaling}, with its defaults filled in.
+ *
+ * @param minShards 1 or more
+ * @param maxShards {@code minShards} or more
+ * @param targetCpuPercent 1 to 100, of the CPU of a pod; empty if CPU does not count
+ * @param targetMemoryPercent 1 to 100, of {@code maxmemory}; empty if memory adds no shards
+ * @param scaleOut when shards are added
+ * @param scaleIn when shards are removed
+ * @param scaleInDisabled true if load never removes a shard
+ */
+public record Autoscaling(
+        int minShards,
+        int maxShards,
+        Optional<Integer> targetCpuPercent,
+        Optional<Integer> targetMemoryPercent,
+        Timing scaleOut,
+        Timing scaleIn,
+        boolean scaleInDisabled) {
+
+    /** Throws {@link IllegalArgumentException} for a value outside of its range. */
+    public Autoscaling {
+        Check.atLeast("spec.autoscaling.minShards", 1, minShards);
+        Check.atLeast("spec.autoscaling.maxShards", minShards, maxShards);
+        Stream.concat(targetCpuPercent.stream(), targetMemoryPercent.stream())
+                .forEach(target -> Check.that(
+                        target >= 1 && target <= 100,
+                        "a target of spec.autoscaling is " + target + ", allowed is 1 to 100"));
+    }
+
+    /** Returns the nearest number of shards that the bounds allow. */
+    public int bounded(int shards) {
+        return Math.clamp(shards, minShards, maxShards);
+    }
+
+    /**
+     * When a change may begin.
+     *
+     * @param stabilization how long the need must last without a break
+     * @param cooldown how long ago the last change must have begun, in either direction
+     */
+    public record Timing(Duration stabilization, Duration cooldown) {
+
+        /** The default for adding shards. */
+        public static final Timing OUT = new Timing(Duration.ofMinutes(1), Duration.ofMinutes(2));
+
+        /** The default for removing shards. It is slow, because a spare shard costs less than moving data twice. */
+        public static final Timing IN = new Timing(Duration.ofMinutes(15), Duration.ofMinutes(15));
+    }
+}

@@ -1,0 +1,88 @@
+package com.gomomento.valkey.operator.core.load;
+
+import com.gomomento.valkey.operator.core.model.ShardId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * CPU or memory of all shards, held against its target.
+ *
+ * @param name as users read it
+ * @param target percent, 1 to 100
+ * @param percents by shard; not empty
+ */
+record Metric(String name, int target, SortedMap<ShardId, Double> percents) {
+
+    /** Load within a tenth above the target adds no shard, as with a HorizontalPodAutoscaler. */
+    private static final double TOLERANCE = 1.1;
+
+    /** A full or saturated server stays just below 100 %, so no tolerance reaches beyond this. */
+    private static final double FULL = 97;
+
+    /** After a scale-in, load stays below this share of the target. So it has to grow by half before shards come back. */
+    private static final double HEADROOM = 0.75;
+
+    /** A shard with this many times the usual load has it for its own keys, and not for the size of the cluster. */
+    private static final double UNEVEN = 1.5;
+
+    static Metric of(String name, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent) {
+        SortedMap<ShardId, Double> percents = new TreeMap<>();
+        loads.forEach(load -> percents.put(load.shard(), percent.applyAsDouble(load)));
+        return new Metric(name, target, percents);
+    }
+
+    /** Returns how many shards this metric asks for, 1 or more. */
+    int shards() {
+        int now = percents.size();
+        double average = average();
+        if (average > limit()) {
+            return Math.max(now + 1, (int) Math.ceil(now * average / target));
+        }
+        // The busiest shard gets its part of the slots, too.
+        return Math.min(now, (int) (now * Collections.max(percents.values()) / (HEADROOM * target)) + 1);
+    }
+
+    /** Says how high the load is. */
+    String sentence() {
+        return name + " is at " + Math.round(average()) + " % with a target of " + target + " %";
+    }
+
+    /** Names the hottest shard, if one is far busier than the others and above the target. */
+    Optional<String> hotShard() {
+        double usual = median();
+        return percents.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .filter(shard -> isHot(shard.getValue(), usual))
+                .map(shard -> name + " of shard " + shard.getKey().index() + " is at " + Math.round(shard.getValue())
+                        + " % while others are at "
+                        + Math.round(usual)
+                        + " %; no shard is added for it, because a key or a hash tag can't be divided;"
+                        + " spread its keys or raise resources");
+    }
+
+    /** Counts hot shards as usual ones. */
+    private double average() {
+        double usual = median();
+        return percents.values().stream()
+                .mapToDouble(percent -> isHot(percent, usual) ? usual : percent)
+                .average()
+                .orElseThrow();
+    }
+
+    private boolean isHot(double percent, double usual) {
+        return percent > limit() && percent > UNEVEN * usual;
+    }
+
+    private double median() {
+        return percents.values().stream().sorted().toList().get((percents.size() - 1) / 2);
+    }
+
+    private double limit() {
+        return Math.min(FULL, TOLERANCE * target);
+    }
+}

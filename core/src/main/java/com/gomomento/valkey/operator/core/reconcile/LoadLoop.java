@@ -1,0 +1,107 @@
+package com.gomomento.valkey.operator.core.reconcile;
+
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.LoadSample;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Samples the nodes of one cluster, publishes their utilization, and scales the cluster by it. It runs beside the {@link ReconcileLoop},
+ * so that neither waits for the other. Not shared between threads.
+ */
+public final class LoadLoop {
+
+    /** How often to call {@link #step}. */
+    public static final Duration EVERY = Duration.ofSeconds(30);
+
+    /** If the clocks of server and operator differ more about one interval, one of them was set. */
+    private static final Duration CLOCKS = Duration.ofSeconds(5);
+
+    private final ClusterKey key;
+    private final LoadPort kubernetes;
+    private final ValkeyPort valkey;
+    private final Journal journal;
+    private final AutoscalingStep autoscaling;
+    private SortedMap<NodeName, LoadSample> earlier = new TreeMap<>();
+
+    /** Creates the loop of one cluster. Rates need two samples, so its first step publishes none. */
+    public LoadLoop(ClusterKey key, LoadPort kubernetes, ValkeyPort valkey, Journal journal) {
+        this.key = key;
+        this.kubernetes = kubernetes;
+        this.valkey = valkey;
+        this.journal = journal;
+        this.autoscaling = new AutoscalingStep(kubernetes, journal);
+    }
+
+    /** Takes one round of samples, and acts on them. */
+    public void step(Instant now) {
+        kubernetes.observe(key).ifPresent(cluster -> {
+            SortedMap<NodeName, Utilization> utilization = sample(cluster.present(), now);
+            // If somebody has removed a server's maxmemory by hand, nobody knows how full it is.
+            SortedMap<NodeName, Utilization> whole = new TreeMap<>(utilization);
+            whole.values().removeIf(sample -> sample.memoryPercent().isEmpty());
+            autoscaling.run(cluster, whole, now);
+            publish(utilization);
+        });
+    }
+
+    private SortedMap<NodeName, Utilization> sample(KubernetesPort.Present cluster, Instant now) {
+        Optional<Trust> tls = TlsStep.trust(cluster, Ledger.EMPTY.access());
+        SortedMap<NodeName, Target> targets = Targets.of(cluster.view(), tls, Optional.empty(), Ledger.EMPTY, now);
+        List<PodView> pods = cluster.view().pods().values().stream()
+                .filter(pod -> !pod.terminating())
+                .toList();
+        SortedMap<NodeName, LoadSample> later = valkey.sample(pods.stream()
+                .flatMap(pod -> Stream.ofNullable(targets.get(pod.name())))
+                .toList());
+        SortedMap<NodeName, Utilization> utilization = new TreeMap<>();
+        for (PodView pod : pods) {
+            LoadSample first = earlier.get(pod.name());
+            LoadSample second = later.get(pod.name());
+            if (first != null && second != null && isOneInterval(first, second)) {
+                ServerConfig.limits(pod)
+                        .filter(limits -> limits.cpuMillis() > 0)
+                        .flatMap(limits -> Utilization.between(first, second, limits.cpuMillis() / 1000.0))
+                        .ifPresent(found -> utilization.put(pod.name(), found));
+            }
+        }
+        earlier = later;
+        return utilization;
+    }
+
+    private static boolean isOneInterval(LoadSample first, LoadSample second) {
+        Duration ours = Duration.between(first.takenAt(), second.takenAt());
+        Duration servers = Duration.of(second.serverTimeMicros() - first.serverTimeMicros(), ChronoUnit.MICROS);
+        return ours.minus(servers).abs().compareTo(CLOCKS) < 0 && ours.compareTo(EVERY.multipliedBy(3)) < 0;
+    }
+
+    private void publish(SortedMap<NodeName, Utilization> utilization) {
+        for (Map.Entry<NodeName, Utilization> node : utilization.entrySet()) {
+            Optional<Journal.Entry> failure = ActionJournal.failure(
+                    key, "write utilization", kubernetes.publish(key, node.getKey(), node.getValue()));
+            if (failure.isPresent()) {
+                // An API server in trouble is not asked once more for each node.
+                journal.record(failure.get());
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.load.Autoscaling;
+import com.gomomento.valkey.operator.core.load.Scale;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.LoadSample;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Which samples are published, and which are acted on. All nodes are nearly full. */
+class LoadLoopTest implements LoadPort, ValkeyPort {
+    private static final Autoscaling.Timing AT_ONCE = new Autoscaling.Timing(Duration.ZERO, Duration.ZERO);
+    private final Scene scene = Scene.active(3, 1);
+    private final LoadLoop loop = new LoadLoop(Scene.KEY, this, this, _ -> {});
+    private final Map<NodeName, Instant> sampledAt = new HashMap<>();
+    private final Set<NodeName> mute = new HashSet<>();
+    private final List<String> events = new ArrayList<>();
+    private Optional<Autoscaling> spec =
+            Optional.of(new Autoscaling(1, 9, Optional.empty(), Optional.of(60), AT_ONCE, AT_ONCE, false));
+    private Optional<Scale> stored = Optional.empty();
+    private Duration serversClock = Duration.ZERO;
+
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            scene.now = scene.now.plus(LoadLoop.EVERY);
+            loop.step(scene.now);
+        }
+    }
+
+    @Test
+    void scalesOnceAndThenWaitsForTheChange() {
+        rounds(20);
+        assertThat(events)
+                .containsExactly(
+                        "shards go from 3 to 5 because memory is at 90 % with a target of 60 %",
+                        "would scale out because memory is at 90 % with a target of 60 %, but the cluster is not Active");
+    }
+
+    @Test
+    void aNodeWithoutAnAnswerKeepsItsSampleAndTheSize() {
+        scene.paused = true;
+        rounds(2);
+        Instant last = scene.now;
+        NodeName replica = scene.node(1, 1).name;
+        mute.add(replica);
+        scene.paused = false;
+        rounds(20);
+
+        assertThat(sampledAt).containsEntry(replica, last).containsEntry(scene.node(1, 0).name, scene.now);
+        assertThat(scene.shards).isEqualTo(3);
+        assertThat(events).hasSize(2).last().asString().endsWith(replica + " has no new sample");
+    }
+
+    @Test
+    void loadDuringAFailureIsNotActedOnAfterwards() {
+        scene.node(1, 1).linkUp = false;
+        rounds(3);
+        scene.node(1, 1).linkUp = true;
+        rounds(1);
+        assertThat(scene.shards).isEqualTo(3);
+        rounds(1);
+        assertThat(scene.shards).isEqualTo(5);
+    }
+
+    @Test
+    void aClockThatIsSetBackGivesNoAbsurdRate() {
+        rounds(1);
+        serversClock = Duration.ofSeconds(-29);
+        rounds(1);
+        assertThat(sampledAt).isEmpty();
+    }
+
+    @Test
+    void forgetsItsSizeWhenAutoscalingIsRemoved() {
+        rounds(2);
+        spec = Optional.empty();
+        rounds(1);
+        assertThat(stored).isEmpty();
+    }
+
+    @Override
+    public Optional<Cluster> observe(ClusterKey key) {
+        Catalog catalog = new Catalog(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        return Optional.of(new Cluster(
+                new KubernetesPort.Present(
+                        scene.declaration(),
+                        catalog,
+                        scene.observation().kubernetes(),
+                        Optional.of(scene.plan().status())),
+                "1",
+                3,
+                spec,
+                stored));
+    }
+
+    @Override
+    public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
+        throw new AssertionError("only samples are taken");
+    }
+
+    @Override
+    public List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions) {
+        throw new AssertionError("only samples are taken");
+    }
+
+    @Override
+    public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
+        SortedMap<NodeName, LoadSample> samples = new TreeMap<>();
+        long micros = scene.now.plus(serversClock).toEpochMilli() * 1000;
+        targets.forEach(
+                target -> samples.put(target.name(), new LoadSample("run", scene.now, micros, 0, 90, 100, 0, 0, 0, 0)));
+        samples.keySet().removeAll(mute);
+        return samples;
+    }
+
+    @Override
+    public ActionResult publish(ClusterKey key, NodeName node, Utilization utilization) {
+        sampledAt.put(node, utilization.sampledAt());
+        return new ActionResult.Applied();
+    }
+
+    @Override
+    public ActionResult scale(Cluster observed, Optional<Scale> scale) {
+        stored = scale;
+        scene.shards = scale.map(Scale::shards).orElse(3);
+        return new ActionResult.Applied();
+    }
+
+    @Override
+    public void announce(ClusterDeclaration owner, ClusterEvent event) {
+        events.add(event.message());
+    }
+}

@@ -1,0 +1,83 @@
+package com.gomomento.valkey.operator.app;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.Planner;
+import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** The operator's own metrics. No label names a cluster, so their number is fixed and the port tells nothing about tenants. */
+final class Metrics {
+
+    private final PrometheusRegistry registry = new PrometheusRegistry();
+    private final Map<ClusterKey, Reason.Kind> waiting = new ConcurrentHashMap<>();
+    private final Histogram reconciles = Histogram.builder()
+            .name("valkey_operator_reconcile_seconds")
+            .help("Steps of the reconcile loop.")
+            .classicOnly()
+            .withoutExemplars()
+            .register(registry);
+    private final Counter actions = Counter.builder()
+            .name("valkey_operator_actions_total")
+            .help("Actions that steps have planned.")
+            .labelNames("action")
+            .withoutExemplars()
+            .register(registry);
+
+    Metrics() {
+        GaugeWithCallback.builder()
+                .name("valkey_operator_waiting_clusters")
+                .help("Clusters that differ from their spec, by their worst reason.")
+                .labelNames("reason")
+                .callback(gauge -> {
+                    for (Reason.Kind kind : Reason.Kind.values()) {
+                        gauge.call(
+                                Collections.frequency(waiting.values(), kind),
+                                kind.name().toLowerCase(Locale.ROOT));
+                    }
+                })
+                .register(registry);
+    }
+
+    /** Serves {@code /metrics} on all addresses until the process ends. */
+    void serve(int port) throws IOException {
+        HTTPServer.builder().port(port).registry(registry).buildAndStart();
+    }
+
+    /** Returns steps that are counted. {@code loop} makes the loop for a planner. */
+    Fleet.Step counted(Function<Planning, ReconcileLoop> loop) {
+        ReconcileLoop counting = loop.apply((declaration, resolution, observation, published, ledger, now) ->
+                count(declaration.key(), Planner.plan(declaration, resolution, observation, published, ledger, now)));
+        return (key, ledger, clock) -> {
+            try (var _ = reconciles.startTimer()) {
+                ReconcileLoop.Outcome outcome = counting.step(key, ledger, clock);
+                if (outcome.gone()) {
+                    waiting.remove(key);
+                }
+                return outcome;
+            }
+        };
+    }
+
+    private Plan count(ClusterKey key, Plan plan) {
+        plan.actions()
+                .forEach(action ->
+                        actions.labelValues(action.getClass().getSimpleName()).inc());
+        plan.reasons().stream()
+                .findFirst()
+                .ifPresentOrElse(worst -> waiting.put(key, worst.kind()), () -> waiting.remove(key));
+        return plan;
+    }
+}

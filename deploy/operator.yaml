@@ -55,6 +55,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [delete]
+  # Moves members away from machines that are drained, and apart from each other.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
   # Tells of scaling, failovers and other turning points.
   - apiGroups: [""]
     resources: [events]

@@ -47,7 +47,7 @@ command_up() {
             with_instance 900 bring_up
             ;;
         --monitoring)
-            command_up
+            command_up ""
             ensure_prometheus
             build_monitor kube-state-metrics k8s.io/kube-state-metrics/v2
             with_instance 900 start_monitoring

@@ -40,7 +40,16 @@ final class ActionExecutor {
     ActionResult run(ClusterDeclaration owner, KubernetesAction action) {
         return switch (action) {
             case KubernetesAction.ApplyService _ ->
-                writer.apply(ResourceKind.SERVICE, owner, Names.service(owner.key()), OwnedObjects.service(owner));
+                writer.apply(
+                        ResourceKind.SERVICE,
+                        owner,
+                        Names.service(owner.key()),
+                        OwnedObjects.service(
+                                owner,
+                                mirror.clusters
+                                        .get(ObjectName.of(owner.key()))
+                                        .filter(cluster -> cluster.value().servesUnready())
+                                        .isPresent()));
             case KubernetesAction.ApplyServerConfig(String content) ->
                 writer.apply(
                         ResourceKind.CONFIG_MAP,

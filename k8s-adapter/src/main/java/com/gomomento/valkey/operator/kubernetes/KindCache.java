@@ -126,6 +126,13 @@ final class KindCache<T> {
         return slots.values().stream().map(Slot::object).toList();
     }
 
+    /** The objects of one namespace, ordered by name. */
+    synchronized List<Cached<T>> in(String namespace) {
+        return slots.subMap(new ObjectName(namespace, ""), new ObjectName(namespace, "~")).values().stream()
+                .map(Slot::object)
+                .toList();
+    }
+
     /** The objects controlled by the cluster with this UID, ordered by name. */
     synchronized List<Cached<T>> ownedBy(String clusterUid) {
         TreeMap<ObjectName, Cached<T>> owned = byOwner.get(clusterUid);

@@ -119,9 +119,10 @@ record KubeObject(Map<String, Object> fields) {
         });
     }
 
-    /** True for null and for an empty map or list, because the API server leaves those out. */
+    /** True for null, false and an empty map or list, because the API server leaves those out. */
     private static boolean isAbsentOrEmpty(Object wanted) {
         return wanted == null
+                || wanted.equals(false)
                 || (wanted instanceof Map<?, ?> map && map.isEmpty())
                 || (wanted instanceof List<?> list && list.isEmpty());
     }

@@ -4,10 +4,12 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -31,6 +33,34 @@ final class Mirror {
     final KindCache<Readers.SecretSeen> secrets = new KindCache<>(ResourceKind.SECRET, Readers::secret);
     final KindCache<Readers.BudgetSeen> budgets = new KindCache<>(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
 
+    final KindCache<LabelSelector> otherBudgets = new KindCache<>(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
+    private final KindCache<Machine> machines = new KindCache<>(ResourceKind.MACHINE, Readers::machine);
+
+    /** All steps share one copy until a machine changes. */
+    private Optional<Map<String, Machine>> machinesByName = Optional.empty();
+
+    synchronized Map<String, Machine> machines() {
+        if (machinesByName.isEmpty()) {
+            machinesByName = Optional.of(Map.copyOf(byName(machines)));
+        }
+        return machinesByName.get();
+    }
+
+    synchronized void machinesChanged() {
+        machinesByName = Optional.empty();
+    }
+
+    /** The clusters with a pod on this machine. */
+    List<ClusterKey> tenantsOf(String machine) {
+        return pods.all().stream()
+                .filter(pod -> pod.value() instanceof Decoded.Usable<PodView>(PodView view)
+                        && view.machine().equals(Optional.of(machine)))
+                .flatMap(pod ->
+                        pod.owner().map(owner -> new ClusterKey(pod.name().namespace(), owner.name())).stream())
+                .distinct()
+                .toList();
+    }
+
     KindCache<?> of(ResourceKind kind) {
         return switch (kind) {
             case CLUSTER -> clusters;
@@ -43,6 +73,8 @@ final class Mirror {
             case CONFIG_MAP -> configMaps;
             case SECRET -> secrets;
             case DISRUPTION_BUDGET -> budgets;
+            case OTHER_BUDGET -> otherBudgets;
+            case MACHINE -> machines;
         };
     }
 

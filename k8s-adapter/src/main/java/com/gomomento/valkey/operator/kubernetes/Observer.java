@@ -7,12 +7,17 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -56,14 +61,18 @@ final class Observer {
         try {
             Optional<Credentials> stored = credentials(mirror, declaration);
             stored.ifPresent(credentials -> known.remember(declaration.key(), uid, credentials));
+            // ValkeyNodes are read first, so that a pod which one of them names is not missed.
+            SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, uid);
+            SortedMap<NodeName, PodView> pods = members(mirror.pods, uid);
             KubernetesView view = new KubernetesView(
-                    members(mirror.nodes, uid),
-                    members(mirror.pods, uid),
+                    records,
+                    pods,
                     own(
                                     mirror.services,
                                     Names.service(declaration.key()),
                                     uid,
-                                    service -> Optional.of(service.upToDate()))
+                                    service -> Optional.of(
+                                            service.upToDate() && service.namesUnready() == seen.servesUnready()))
                             .orElse(false),
                     own(
                             mirror.configMaps,
@@ -77,7 +86,9 @@ final class Observer {
                             .map(Readers.BudgetSeen::minAvailable)
                             .orElse(OptionalInt.empty()),
                     own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
-                    own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates));
+                    own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
+                    new Surroundings(
+                            mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer()));
             return switch (references.catalogFor(declaration)) {
                 case Decoded.Usable<Catalog>(Catalog catalog) -> new Present(declaration, catalog, view, seen.status());
                 case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
@@ -85,6 +96,14 @@ final class Observer {
         } catch (UnreadableMemberException e) {
             return new Obscured(declaration, seen.status(), String.valueOf(e.getMessage()));
         }
+    }
+
+    private List<String> otherBudgets(ClusterDeclaration cluster, Collection<PodView> pods) {
+        return mirror.otherBudgets.in(cluster.key().namespace()).stream()
+                .filter(budget -> !budget.ownedBy(cluster.uid())
+                        && pods.stream().map(PodView::labels).anyMatch(budget.value()::selects))
+                .map(budget -> budget.name().name())
+                .toList();
     }
 
     /**

@@ -30,18 +30,18 @@ final class OwnedObjects {
     private OwnedObjects() {}
 
     /**
-     * The headless Service, whose DNS name lists the members. It also publishes addresses that aren't Ready, for two
-     * reasons: members must find each other before they can become Ready, and clients must find a primary that is still
-     * loading its data.
+     * The headless Service, whose DNS name lists the members that are Ready. Members find each other by their addresses.
+     *
+     * @param namesUnready lists all members, for the time in which a primary serves although its kubelet is silent
      */
-    static Map<String, Object> service(ClusterDeclaration owner) {
+    static Map<String, Object> service(ClusterDeclaration owner, boolean namesUnready) {
         Map<String, Object> spec = Map.of(
                 "type",
                 "ClusterIP",
                 "clusterIP",
                 "None",
                 "publishNotReadyAddresses",
-                true,
+                namesUnready,
                 "selector",
                 Markers.selector(owner.key()),
                 "ports",
@@ -54,7 +54,6 @@ final class OwnedObjects {
         KubeObject spec = service.at("spec");
         String name = service.objectName().name();
         return spec.text("clusterIP").equals(Optional.of("None"))
-                && spec.flag("publishNotReadyAddresses")
                 && spec.texts("selector").equals(Markers.selector(keyOf(service)))
                 && name.equals(service.metadata().texts("labels").get(Markers.INSTANCE))
                 && hasPort(spec, CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT)

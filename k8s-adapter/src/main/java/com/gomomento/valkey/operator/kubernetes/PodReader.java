@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,7 +62,8 @@ final class PodReader {
                 exit(status, phase),
                 metadata.texts("labels"),
                 annotations,
-                PodSizing.read(pod));
+                PodSizing.read(pod),
+                tolerations(pod.at("spec")));
     }
 
     /**
@@ -103,12 +105,14 @@ final class PodReader {
                 limits.text("cpu").orElse(""),
                 limits.text("memory").orElse(""),
                 new Placement(
-                        PodTemplate.zones(spec),
+                        PodPlacement.zones(spec),
                         ZoneSpread.BEST_EFFORT,
                         spec.texts("nodeSelector"),
-                        spec.objects("tolerations").stream()
-                                .map(PodReader::toleration)
-                                .toList()));
+                        tolerations(spec)));
+    }
+
+    private static List<Toleration> tolerations(KubeObject spec) {
+        return spec.objects("tolerations").stream().map(PodReader::toleration).toList();
     }
 
     private static Toleration toleration(KubeObject toleration) {

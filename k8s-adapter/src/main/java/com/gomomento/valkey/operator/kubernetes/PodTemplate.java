@@ -53,8 +53,6 @@ final class PodTemplate {
             OptionalLong.empty());
 
     private static final int READABLE_BY_GROUP = 0440;
-    private static final String ZONE = "topology.kubernetes.io/zone";
-    private static final String HOST = "kubernetes.io/hostname";
 
     private PodTemplate() {}
 
@@ -75,6 +73,8 @@ final class PodTemplate {
         spec.put("hostname", member.name().value());
         spec.put("subdomain", key.name());
         spec.put("terminationGracePeriodSeconds", GRACE_SECONDS);
+        // As process 1, a server would ignore a SIGTERM that comes before it has set up its handler.
+        spec.put("shareProcessNamespace", true);
         spec.put("automountServiceAccountToken", false);
         spec.put("enableServiceLinks", false);
         spec.put("securityContext", podSecurity());
@@ -93,10 +93,8 @@ final class PodTemplate {
                                         Names.certificates(key).name(),
                                         "defaultMode",
                                         READABLE_BY_GROUP))));
-        spec.put("topologySpreadConstraints", spread(key, member));
-        if (!placement.zones().isEmpty()) {
-            spec.put("affinity", zoneAffinity(placement.zones()));
-        }
+        spec.put("topologySpreadConstraints", PodPlacement.spread(key, member));
+        spec.put("affinity", PodPlacement.affinity(key, member));
         if (!placement.nodeSelector().isEmpty()) {
             spec.put("nodeSelector", placement.nodeSelector());
         }
@@ -221,77 +219,6 @@ final class PodTemplate {
                 READABLE_BY_GROUP,
                 "items",
                 List.of(Map.of("path", ServerConfig.DIRECTIVES_FILE, "fieldRef", annotation)));
-    }
-
-    private static Map<String, Object> zoneAffinity(List<String> zones) {
-        Map<String, Object> inZone = Map.of("key", ZONE, "operator", "In", "values", zones);
-        Map<String, Object> term = Map.of("matchExpressions", List.of(inZone));
-        return Map.of(
-                "nodeAffinity",
-                Map.of("requiredDuringSchedulingIgnoredDuringExecution", Map.of("nodeSelectorTerms", List.of(term))));
-    }
-
-    /** The zones that a pod's spec requires, read back from its node affinity. */
-    static List<String> zones(KubeObject spec) {
-        KubeObject affinity = spec.at("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution");
-        return affinity.objects("nodeSelectorTerms").stream()
-                .flatMap(term -> term.objects("matchExpressions").stream())
-                .filter(expression -> expression.text("key").equals(Optional.of(ZONE)))
-                .flatMap(expression -> expression.words("values").stream())
-                .toList();
-    }
-
-    /**
-     * Spreads a shard's members over zones, as strictly as the spec says, and over machines where possible.
-     *
-     * <p>If the spec requires different zones for each shard, the whole cluster is also spread evenly where possible.
-     * Otherwise all primaries could end up in one zone.
-     *
-     * <p>The member being replaced is not counted. It still runs while its replacement is scheduled, so the replacement
-     * may use its zone.
-     */
-    private static List<Map<String, Object>> spread(ClusterKey key, CreateMember member) {
-        Map<String, Object> cluster = counted(Markers.selector(key), member);
-        SortedMap<String, String> labels = Markers.selector(key);
-        labels.put(Markers.SHARD, Integer.toString(member.shard().index()));
-        Map<String, Object> shard = counted(labels, member);
-        List<Map<String, Object>> constraints = new ArrayList<>();
-        switch (member.spec().placement().zoneSpread()) {
-            case BEST_EFFORT -> constraints.add(constraint(ZONE, "ScheduleAnyway", shard));
-            case REQUIRED -> {
-                constraints.add(constraint(ZONE, "DoNotSchedule", shard));
-                constraints.add(constraint(ZONE, "ScheduleAnyway", cluster));
-            }
-        }
-        constraints.add(constraint(HOST, "ScheduleAnyway", shard));
-        return constraints;
-    }
-
-    /** Selects the pods with these labels, except the member that {@code member} replaces. */
-    private static Map<String, Object> counted(SortedMap<String, String> labels, CreateMember member) {
-        SortedMap<String, Object> selector = new TreeMap<>();
-        selector.put("matchLabels", labels);
-        member.replaces()
-                .ifPresent(name -> selector.put(
-                        "matchExpressions",
-                        List.of(Map.of("key", Markers.NODE, "operator", "NotIn", "values", List.of(name.value())))));
-        return selector;
-    }
-
-    private static Map<String, Object> constraint(
-            String topology, String whenUnsatisfiable, Map<String, Object> selector) {
-        return Map.of(
-                "maxSkew",
-                1,
-                "topologyKey",
-                topology,
-                "whenUnsatisfiable",
-                whenUnsatisfiable,
-                // Ignore zones whose machines are all tainted, because no member can run there.
-                "nodeTaintsPolicy",
-                "Honor",
-                "labelSelector",
-                selector);
     }
 
     private static Map<String, Object> toleration(Toleration toleration) {

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
@@ -14,10 +15,14 @@ import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Extracts what the mirror keeps of each kind. Everything else is dropped, so that the mirror stays small. */
 final class Readers {
@@ -30,9 +35,20 @@ final class Readers {
      * @param declaration the user's spec
      * @param status the last published status
      * @param resource the object for the status writer, which reads the transition times of conditions from it
+     * @param heldByFinalizer true if it is being deleted, and the garbage collector is not at work on it
      */
     record ClusterSeen(
-            Decoded<ClusterDeclaration> declaration, Optional<ClusterStatus> status, CustomObject resource) {}
+            Decoded<ClusterDeclaration> declaration,
+            Optional<ClusterStatus> status,
+            CustomObject resource,
+            boolean heldByFinalizer) {
+
+        /** True if its Service has to name pods that are not Ready. */
+        boolean servesUnready() {
+            return status.flatMap(told -> told.condition(ClusterStatus.SERVING_UNREADY))
+                    .isPresent();
+        }
+    }
 
     /**
      * A Secret made by the operator. The {@code -internal} Secret has the passwords; the {@code -access} Secret has the
@@ -52,8 +68,8 @@ final class Readers {
     /** The {@code valkey.conf} in the ConfigMap. */
     record ConfigMapSeen(Optional<String> serverConfig) {}
 
-    /** True if the Service is as the operator would create it now. */
-    record ServiceSeen(boolean upToDate) {}
+    /** Whether the Service is as the operator would create it now, and its {@code publishNotReadyAddresses}. */
+    record ServiceSeen(boolean upToDate, boolean namesUnready) {}
 
     /**
      * The PodDisruptionBudget's {@code minAvailable}. Empty if the rest differs from what the operator would create
@@ -73,7 +89,13 @@ final class Readers {
                             .strip(),
                     DnsDomain.OWN));
         }
-        return new ClusterSeen(declaration, ResourceDecoder.clusterStatus(resource), resource);
+        return new ClusterSeen(
+                declaration,
+                ResourceDecoder.clusterStatus(resource),
+                resource,
+                object.terminating()
+                        && Collections.disjoint(
+                                object.metadata().words("finalizers"), List.of("foregroundDeletion", "orphan")));
     }
 
     static Decoded<NodeRecord> node(KubeObject object) {
@@ -130,7 +152,23 @@ final class Readers {
     }
 
     static ServiceSeen service(KubeObject object) {
-        return new ServiceSeen(OwnedObjects.isHeadlessService(object));
+        return new ServiceSeen(
+                OwnedObjects.isHeadlessService(object), object.at("spec").flag("publishNotReadyAddresses"));
+    }
+
+    static Machine machine(KubeObject node) {
+        // Thousands of machines have the same few labels.
+        Map<String, String> labels = new HashMap<>();
+        node.metadata().texts("labels").forEach((name, value) -> labels.put(name.intern(), value.intern()));
+        // The taint of a cordon follows its field a moment later.
+        Stream<Machine.Taint> cordon =
+                node.at("spec").flag("unschedulable") ? Stream.of(Machine.Taint.CORDON) : Stream.empty();
+        Stream<Machine.Taint> taints = node.at("spec").objects("taints").stream()
+                .map(taint -> new Machine.Taint(
+                        taint.text("key").orElse(""),
+                        taint.text("value").orElse(""),
+                        taint.text("effect").orElse("")));
+        return new Machine(labels, Stream.concat(cordon, taints).distinct().toList());
     }
 
     static BudgetSeen budget(KubeObject object) {

@@ -15,7 +15,9 @@ enum ResourceKind {
     SERVICE("Service", "", "v1", "services"),
     CONFIG_MAP("ConfigMap", "", "v1", "configmaps"),
     SECRET("Secret", "", "v1", "secrets"),
-    DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets");
+    DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
+    OTHER_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
+    MACHINE("Node", "", "v1", "nodes");
 
     private final String kind;
     private final String group;
@@ -33,14 +35,14 @@ enum ResourceKind {
         this.labelled = false;
     }
 
-    /** A built-in kind. Only objects with the operator's label are watched. */
+    /** A built-in kind. In namespaces, mostly only objects with the operator's label are watched. */
     ResourceKind(String kind, String group, String version, String plural) {
         this.kind = kind;
         this.group = group;
         this.version = version;
         this.plural = plural;
-        this.namespaced = true;
-        this.labelled = true;
+        this.namespaced = !kind.equals("Node");
+        this.labelled = namespaced;
     }
 
     String kind() {
@@ -54,7 +56,9 @@ enum ResourceKind {
 
     /** The label that watched objects must have. Empty if all objects are watched. */
     Optional<String> labelSelector() {
-        return labelled ? Optional.of(Markers.MANAGED_BY + "=" + Markers.OPERATOR) : Optional.empty();
+        return labelled
+                ? Optional.of(Markers.MANAGED_BY + (this == OTHER_BUDGET ? "!=" : "=") + Markers.OPERATOR)
+                : Optional.empty();
     }
 
     /** The path of all objects in all namespaces. */

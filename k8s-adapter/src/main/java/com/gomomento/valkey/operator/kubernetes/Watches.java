@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -110,8 +111,8 @@ final class Watches implements AutoCloseable {
 
     private void wakeAllOnceSynced() {
         try {
-            for (KindWatch<?> watch : watches.values()) {
-                watch.synced().await();
+            for (Map.Entry<ResourceKind, KindWatch<?>> watch : watches.entrySet()) {
+                awaitList(watch.getKey(), watch.getValue());
             }
             findUnlistedPods();
         } catch (InterruptedException e) {
@@ -120,6 +121,15 @@ final class Watches implements AutoCloseable {
         }
         ready.countDown();
         mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+    }
+
+    /** Does without Nodes if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
+    private static void awaitList(ResourceKind kind, KindWatch<?> watch) throws InterruptedException {
+        while (!watch.synced().await(100, TimeUnit.MILLISECONDS)) {
+            if (kind == ResourceKind.MACHINE && watch.health().trouble().isPresent()) {
+                return;
+            }
+        }
     }
 
     /**
@@ -156,6 +166,9 @@ final class Watches implements AutoCloseable {
 
     private <T> void changed(ResourceKind kind, KindCache.Change<T> change) {
         change.after().ifPresent(object -> logIfUnreadable(kind, object));
+        if (kind == ResourceKind.MACHINE) {
+            mirror.machinesChanged();
+        }
         if (!synced()) {
             return;
         }
@@ -164,6 +177,9 @@ final class Watches implements AutoCloseable {
         switch (kind) {
             case CLUSTER -> wake(Mirror.key(name), OBJECT_UPDATED);
             case CONFIG, IMAGE, ROLE -> mirror.usersOf(kind, name.name()).forEach(key -> wake(key, related));
+            case MACHINE -> mirror.tenantsOf(name.name()).forEach(key -> wake(key, related));
+            case OTHER_BUDGET ->
+                mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
             case NODE, POD, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
                 Optional<Cached.Owner> before = change.before().flatMap(Cached::owner);
                 Optional<Cached.Owner> after = change.after().flatMap(Cached::owner);

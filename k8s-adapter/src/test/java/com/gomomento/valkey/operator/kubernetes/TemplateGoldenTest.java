@@ -13,6 +13,8 @@ import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +64,7 @@ class TemplateGoldenTest {
 
     @Test
     void service() throws IOException {
-        assertGolden("service.json", OwnedObjects.service(Fixtures.declaration()));
+        assertGolden("service.json", OwnedObjects.service(Fixtures.declaration(), false));
     }
 
     @Test
@@ -89,7 +91,7 @@ class TemplateGoldenTest {
 
     @Test
     void theCreatedObjectsCountAsUpToDate() {
-        KubeObject service = new KubeObject(OwnedObjects.service(Fixtures.declaration()));
+        KubeObject service = new KubeObject(OwnedObjects.service(Fixtures.declaration(), false));
         KubeObject budget = new KubeObject(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
 
         assertThat(Readers.service(service).upToDate()).isTrue();
@@ -98,6 +100,9 @@ class TemplateGoldenTest {
 
     private static void assertGolden(String file, Map<String, Object> object) throws IOException {
         JsonNode actual = JSON.readTree(Json.write(object));
+        if (Boolean.getBoolean("transcripts.write")) {
+            Files.writeString(Path.of("src/test/resources/golden", file), actual.toPrettyString() + "\n");
+        }
         try (InputStream golden = TemplateGoldenTest.class.getResourceAsStream("/golden/" + file)) {
             assertThat(golden)
                     .as("src/test/resources/golden/%s; expected content:%n%s", file, actual.toPrettyString())

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -117,7 +118,7 @@ final class ActionExecutor {
     Look look(Target target) {
         try {
             AdminConnection connection = connections.to(target);
-            List<Reply> replies = connection.ask(ReportReader.QUESTIONS, settings.observe());
+            List<Reply> replies = ReportReader.ask(connection, Set.of(), settings.observe());
             return switch (ReportReader.read(replies, new NodesTable.Known())) {
                 case Reachable now -> new Seen(target, connection, now);
                 case Unreachable silent -> new Unseen(silent.detail());

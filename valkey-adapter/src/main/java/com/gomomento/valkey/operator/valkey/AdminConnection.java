@@ -14,6 +14,7 @@ final class AdminConnection implements AutoCloseable {
     private final SecretText password;
     private final AtomicBoolean finished = new AtomicBoolean();
     private volatile boolean proven;
+    private volatile boolean listsMigrations;
     private volatile long lastUse;
 
     AdminConnection(Link link, SecretText password, long nanoTime) {
@@ -57,6 +58,15 @@ final class AdminConnection implements AutoCloseable {
     /** True if the server has answered on this connection before. */
     boolean proven() {
         return proven;
+    }
+
+    /** True once the server is known to have {@code CLUSTER GETSLOTMIGRATIONS}. */
+    boolean listsMigrations() {
+        return listsMigrations;
+    }
+
+    void noteThatItListsMigrations() {
+        listsMigrations = true;
     }
 
     /** Records a use at this time. */

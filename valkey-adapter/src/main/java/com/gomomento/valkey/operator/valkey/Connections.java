@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey;
 
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,7 @@ final class Connections implements AutoCloseable {
     private final GlideValkeyPort.Settings settings;
     private final LongSupplier nanoClock;
     private final Map<Address, AdminConnection> open = new ConcurrentHashMap<>();
+    private final Map<ClusterKey, Set<String>> kept = new ConcurrentHashMap<>();
     private final Semaphore knocks = new Semaphore(KNOCKS_AT_ONCE);
     private final Semaphore openings;
 
@@ -60,15 +63,15 @@ final class Connections implements AutoCloseable {
         }
         AdminConnection fresh = connect(target);
         // Another thread may have connected in the meantime and may already use its connection.
-        AdminConnection kept = open.merge(
+        AdminConnection chosen = open.merge(
                 address,
                 fresh,
                 (current, mine) -> current.serves(target.password()) ? current : replace(current, mine));
-        if (kept != fresh) {
+        if (chosen != fresh) {
             fresh.close();
         }
         closeSurplus();
-        return kept;
+        return chosen;
     }
 
     private static AdminConnection replace(AdminConnection current, AdminConnection fresh) {
@@ -84,14 +87,24 @@ final class Connections implements AutoCloseable {
      * there for both.
      */
     List<Reply> ask(Target target, List<List<String>> questions) throws NoAnswer {
+        return ask(target, connection -> connection.ask(questions, settings.observe()));
+    }
+
+    /** Questions that depend on what is known of the server. */
+    interface Questions {
+        List<Reply> ask(AdminConnection connection) throws NoAnswer;
+    }
+
+    /** Like {@link #ask(Target, List)}. */
+    List<Reply> ask(Target target, Questions questions) throws NoAnswer {
         AdminConnection connection = to(target);
         try {
-            return connection.ask(questions, settings.observe());
+            return questions.ask(connection);
         } catch (NoAnswer e) {
             if (!connection.proven()) {
                 throw e;
             }
-            return to(target).ask(questions, settings.observe());
+            return questions.ask(to(target));
         }
     }
 
@@ -138,6 +151,19 @@ final class Connections implements AutoCloseable {
         long idle = settings.idle().toNanos();
         open.forEach((address, connection) -> {
             if (now - connection.lastUse() > idle && open.remove(address, connection)) {
+                connection.close();
+            }
+        });
+    }
+
+    /** Closes the connections to those addresses that a cluster has given up since the last call. */
+    void keep(ClusterKey cluster, Set<String> ips) {
+        Set<String> before = ips.isEmpty() ? kept.remove(cluster) : kept.put(cluster, ips);
+        if (before == null || ips.containsAll(before)) {
+            return;
+        }
+        open.forEach((address, connection) -> {
+            if (before.contains(address.ip()) && !ips.contains(address.ip()) && open.remove(address, connection)) {
                 connection.close();
             }
         });

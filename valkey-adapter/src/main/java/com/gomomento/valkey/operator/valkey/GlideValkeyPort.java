@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -143,7 +144,11 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 lines.acquireUninterruptibly(members);
             }
             try {
-                return ReportReader.read(connections.ask(target, ReportReader.questions(target.directives())), known);
+                return ReportReader.read(
+                        connections.ask(
+                                target,
+                                connection -> ReportReader.ask(connection, target.directives(), settings.observe())),
+                        known);
             } finally {
                 lines.release(members);
             }
@@ -171,6 +176,11 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         } catch (NoAnswer e) {
             return SlotSizes.AWAITED;
         }
+    }
+
+    @Override
+    public void keep(ClusterKey cluster, Set<String> addresses) {
+        connections.keep(cluster, addresses);
     }
 
     @Override

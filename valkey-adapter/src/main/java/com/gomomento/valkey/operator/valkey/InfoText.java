@@ -91,6 +91,11 @@ final class InfoText {
         return new MemoryUse(Math.max(0, used), count("maxmemory"), Math.max(used, orZero("used_memory_rss")));
     }
 
+    /** True if the section {@code keyspace} lists a database. It lists only those with keys. */
+    boolean hasKeys() {
+        return !values.subMap("db0", "db:").isEmpty();
+    }
+
     /** What clients have sent lately, from the sections {@code persistence} and {@code stats}. */
     Load load() throws MalformedReply {
         double input = find("instantaneous_input_kbps").isPresent() ? decimal("instantaneous_input_kbps") : 0;

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
-import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Turns the answers to one observation into a report. */
 final class ReportReader {
@@ -24,25 +25,40 @@ final class ReportReader {
             List.of("CLUSTER", "MYID"),
             List.of("CLUSTER", "NODES"),
             List.of("CLUSTER", "INFO"),
-            List.of("INFO", "server", "replication", "persistence", "memory", "stats"),
+            List.of("INFO", "server", "replication", "persistence", "memory", "stats", "keyspace"),
             List.of("CLUSTER", "GETSLOTMIGRATIONS"));
 
     /** The value of {@code master_link_down_since_seconds} on a replica whose link was never up. */
     private static final String NEVER = "-1";
+
+    private static final Pattern SINCE_9 = Pattern.compile("\nvalkey_version:(9|\\d\\d)");
 
     private static final int TEXTS = 4;
     private static final int MIGRATIONS = 4;
 
     private ReportReader() {}
 
-    /** {@link #QUESTIONS}, and the values of these directives. */
-    static List<List<String>> questions(Set<String> directives) {
-        if (directives.isEmpty()) {
-            return QUESTIONS;
+    /**
+     * Asks {@link #QUESTIONS}, and the values of these directives. A server before 9.0 is not asked for migrations, because it would count an
+     * error each time, and users alert on those.
+     */
+    static List<Reply> ask(AdminConnection connection, Set<String> directives, Duration limit) throws NoAnswer {
+        boolean all = connection.listsMigrations();
+        List<List<String>> questions = new ArrayList<>(all ? QUESTIONS : QUESTIONS.subList(0, MIGRATIONS));
+        if (!directives.isEmpty()) {
+            questions.add(configGet(directives));
         }
-        List<List<String>> questions = new ArrayList<>(QUESTIONS);
-        questions.add(configGet(directives));
-        return List.copyOf(questions);
+        List<Reply> replies = new ArrayList<>(connection.ask(questions, limit));
+        if (all) {
+            return replies;
+        }
+        if (replies.get(TEXTS - 1) instanceof Reply.Text(String info)
+                && SINCE_9.matcher(info).find()) {
+            connection.noteThatItListsMigrations();
+            return ask(connection, directives, limit);
+        }
+        replies.add(MIGRATIONS, new Reply.Items(List.of()));
+        return replies;
     }
 
     /** The command that reads only these directives. */
@@ -75,7 +91,7 @@ final class ReportReader {
     }
 
     /**
-     * Returns the report. If an answer is an error or can't be understood, the whole node counts as unreachable.
+     * Returns the report. The node counts as unreachable only if an answer is missing without which no plan is safe.
      *
      * @param known what was read from other nodes, see {@link NodesTable#parse}
      */
@@ -97,8 +113,10 @@ final class ReportReader {
                         "the number of answers is not " + QUESTIONS.size(), replies.size() + " answers");
             }
             SortedMap<String, String> directives =
-                    replies.size() > QUESTIONS.size() ? directives(replies.getLast()) : new TreeMap<>();
-            return reachable(texts, MigrationsReader.read(replies.get(MIGRATIONS)), directives, known);
+                    replies.size() > QUESTIONS.size() && !(replies.getLast() instanceof Reply.Refusal)
+                            ? directives(replies.getLast())
+                            : new TreeMap<>();
+            return reachable(texts, replies.get(MIGRATIONS), directives, known);
         } catch (MalformedReply e) {
             return new Unreachable(Unreachable.Reason.OTHER, e.sentence());
         }
@@ -114,10 +132,7 @@ final class ReportReader {
     }
 
     private static NodeReport reachable(
-            List<String> texts,
-            List<SlotMigration> migrations,
-            SortedMap<String, String> directives,
-            NodesTable.Known known)
+            List<String> texts, Reply migrations, SortedMap<String, String> directives, NodesTable.Known known)
             throws MalformedReply {
         NodesTable table = NodesTable.parse(texts.get(1), known);
         if (!table.self().value().equals(texts.get(0))) {
@@ -138,7 +153,10 @@ final class ReportReader {
                 cluster.text("cluster_state").equals("ok"),
                 cluster.count("cluster_current_epoch"),
                 table.view(),
-                migrations,
+                // A replica refuses this while it copies, and takes no part in migrations anyway.
+                role == Role.REPLICA && migrations instanceof Reply.Refusal
+                        ? List.of()
+                        : MigrationsReader.read(migrations),
                 info.memory(),
                 directives,
                 info.load());
@@ -160,6 +178,8 @@ final class ReportReader {
                 up,
                 info.count("master_sync_in_progress") != 0,
                 up || info.text(down).equals(NEVER) ? OptionalLong.empty() : OptionalLong.of(info.age(down)),
-                info.text("master_host"));
+                info.text("master_host"),
+                // A replica reports the offset 1 when it has dropped its place in the stream.
+                !up && info.count("slave_repl_offset") == 1 && !info.hasKeys());
     }
 }

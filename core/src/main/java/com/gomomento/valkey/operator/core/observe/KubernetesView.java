@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.access.MountedCertificates;
 import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.SortedMap;
  * @param minAvailable {@code spec.minAvailable} of the PodDisruptionBudget
  * @param rotation the change of the internal passwords that is under way
  * @param certificates the Secret with TLS files that pods mount
+ * @param surroundings what it does not own and depends on
  */
 public record KubernetesView(
         SortedMap<NodeName, NodeRecord> records,
@@ -32,12 +34,39 @@ public record KubernetesView(
         Optional<AclFile> aclFile,
         OptionalInt minAvailable,
         Optional<Rotation> rotation,
-        Optional<MountedCertificates> certificates) {
+        Optional<MountedCertificates> certificates,
+        Surroundings surroundings) {
 
     /** Copies the maps. */
     public KubernetesView {
         records = Check.sortedCopy(records);
         pods = Check.sortedCopy(pods);
+    }
+
+    /** Creates a view that knows no machines. */
+    public KubernetesView(
+            SortedMap<NodeName, NodeRecord> records,
+            SortedMap<NodeName, PodView> pods,
+            boolean servicePresent,
+            Optional<String> serverConfig,
+            Optional<Credentials> credentials,
+            boolean credentialsStored,
+            Optional<AclFile> aclFile,
+            OptionalInt minAvailable,
+            Optional<Rotation> rotation,
+            Optional<MountedCertificates> certificates) {
+        this(
+                records,
+                pods,
+                servicePresent,
+                serverConfig,
+                credentials,
+                credentialsStored,
+                aclFile,
+                minAvailable,
+                rotation,
+                certificates,
+                Surroundings.UNKNOWN);
     }
 
     /** Creates the view of a cluster without TLS whose passwords stay. */
@@ -61,5 +90,38 @@ public record KubernetesView(
                 minAvailable,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Returns a copy with other pods. */
+    public KubernetesView withPods(SortedMap<NodeName, PodView> other) {
+        return with(other, surroundings);
+    }
+
+    /** Returns a copy with other surroundings. */
+    public KubernetesView withSurroundings(Surroundings other) {
+        return with(pods, other);
+    }
+
+    private KubernetesView with(SortedMap<NodeName, PodView> otherPods, Surroundings around) {
+        return new KubernetesView(
+                records,
+                otherPods,
+                servicePresent,
+                serverConfig,
+                credentials,
+                credentialsStored,
+                aclFile,
+                minAvailable,
+                rotation,
+                certificates,
+                around);
+    }
+
+    /**
+     * True if the cluster is being deleted and Kubernetes has begun to take its objects away. Whatever the operator made then would be
+     * deleted again.
+     */
+    public boolean isCollected(ClusterDeclaration cluster) {
+        return cluster.deleting() && !(surroundings.heldByFinalizer() && serverConfig.isPresent());
     }
 }

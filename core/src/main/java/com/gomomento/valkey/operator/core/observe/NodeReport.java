@@ -128,15 +128,20 @@ public sealed interface NodeReport {
      * @param downSeconds seconds since the link went down, 0 or more; empty while the link is up, and on a replica that
      *     was never in sync with any primary ({@code master_link_down_since_seconds} is -1)
      * @param primaryHost address of the primary that it replicates from
+     * @param emptied true if it has no keys and no place in the stream of any primary, as after a full sync that broke off
      */
-    record ReplicaLink(boolean up, boolean syncing, OptionalLong downSeconds, String primaryHost) {
+    record ReplicaLink(boolean up, boolean syncing, OptionalLong downSeconds, String primaryHost, boolean emptied) {
+        /** Creates the link of a replica that has kept its data. */
+        public ReplicaLink(boolean up, boolean syncing, OptionalLong downSeconds, String primaryHost) {
+            this(up, syncing, downSeconds, primaryHost, false);
+        }
 
         /**
          * True if the replica was ever in sync, with this primary or an earlier one. The offset can't tell: a replica
          * that never was in sync has offset 1, and one that copied an empty primary has 0.
          */
         public boolean copied() {
-            return up || downSeconds.isPresent();
+            return up || (downSeconds.isPresent() && !emptied);
         }
     }
 

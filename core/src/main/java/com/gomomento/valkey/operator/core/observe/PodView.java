@@ -4,7 +4,9 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.Toleration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -34,6 +36,7 @@ import java.util.SortedMap;
  * @param annotations all annotations
  * @param sizing how much CPU and memory the server may use; empty if Kubernetes can't change that while the pod runs, or
  *     the pod does not run yet
+ * @param tolerations {@code spec.tolerations}, also those that admission has added
  */
 public record PodView(
         NodeName name,
@@ -53,14 +56,58 @@ public record PodView(
         Optional<Exit> exit,
         SortedMap<String, String> labels,
         SortedMap<String, String> annotations,
-        Optional<Sizing> sizing) {
+        Optional<Sizing> sizing,
+        List<Toleration> tolerations) {
 
     /** Copies the maps. */
     public PodView {
         Check.notBlank("uid", uid);
         Check.notBlank("version", version);
         labels = Check.sortedCopy(labels);
+        tolerations = List.copyOf(tolerations);
         annotations = Check.sortedCopy(annotations);
+    }
+
+    /** Creates a pod that tolerates no taint. */
+    public PodView(
+            NodeName name,
+            String uid,
+            String version,
+            ShardId shard,
+            Phase phase,
+            boolean ready,
+            Optional<Instant> unreadySince,
+            Optional<Instant> deadline,
+            Optional<String> machine,
+            Optional<String> ip,
+            Instant createdAt,
+            Optional<Fingerprint> template,
+            String image,
+            Optional<Trouble> trouble,
+            Optional<Exit> exit,
+            SortedMap<String, String> labels,
+            SortedMap<String, String> annotations,
+            Optional<Sizing> sizing) {
+        this(
+                name,
+                uid,
+                version,
+                shard,
+                phase,
+                ready,
+                unreadySince,
+                deadline,
+                machine,
+                ip,
+                createdAt,
+                template,
+                image,
+                trouble,
+                exit,
+                labels,
+                annotations,
+                sizing,
+                List.of());
     }
 
     /** Creates a pod that can't be resized while it runs. */

@@ -40,6 +40,9 @@ public record ClusterStatus(
     public static final String DATA_LOST = "DataLost";
     public static final String OUT_OF_MEMORY = "OutOfMemory";
 
+    /** Type of the condition during which the Service has to name pods that are not Ready. */
+    public static final String SERVING_UNREADY = "ServingUnready";
+
     /** Copies its lists. */
     public ClusterStatus {
         conditions = List.copyOf(conditions);
@@ -73,11 +76,15 @@ public record ClusterStatus(
         return message(OUT_OF_MEMORY);
     }
 
-    private Optional<String> message(String type) {
+    /** Returns the condition of this type, if the status has one. */
+    public Optional<Condition> condition(String type) {
         return conditions.stream()
                 .filter(condition -> condition.type().equals(type))
-                .map(Condition::message)
                 .findFirst();
+    }
+
+    private Optional<String> message(String type) {
+        return condition(type).map(Condition::message);
     }
 
     /** Returns this status with another message. Conditions that had the old message get the new one, too. */

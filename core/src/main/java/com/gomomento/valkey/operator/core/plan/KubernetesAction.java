@@ -9,9 +9,12 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A write to Kubernetes. Every new object is owned by the cluster's UID, and every deletion carries the object's UID. */
 public sealed interface KubernetesAction extends Action {
@@ -78,6 +81,7 @@ public sealed interface KubernetesAction extends Action {
      * @param spec what the pod is made from, with the directives that the server starts with
      * @param template fingerprint of the inputs, for the pod's annotation
      * @param aclFile fingerprint of the ACL file that the pod will read, for its annotation
+     * @param avoids names of machines on which the pod must not run
      */
     record CreateMember(
             NodeName name,
@@ -86,8 +90,37 @@ public sealed interface KubernetesAction extends Action {
             Optional<NodeName> replaces,
             ClusterSpec spec,
             Fingerprint template,
-            Fingerprint aclFile)
+            Fingerprint aclFile,
+            List<String> avoids)
             implements KubernetesAction {
+        /** Creates a member that may run wherever its placement allows. */
+        public CreateMember(
+                NodeName name,
+                ShardId shard,
+                int ordinal,
+                Optional<NodeName> replaces,
+                ClusterSpec spec,
+                Fingerprint template,
+                Fingerprint aclFile) {
+            this(name, shard, ordinal, replaces, spec, template, aclFile, List.of());
+        }
+
+        /** Returns a copy that avoids these machines, too. */
+        public CreateMember avoiding(Collection<String> machines) {
+            return new CreateMember(
+                    name,
+                    shard,
+                    ordinal,
+                    replaces,
+                    spec,
+                    template,
+                    aclFile,
+                    Stream.concat(avoids.stream(), machines.stream())
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+
         /** Returns the labels of the new pod. */
         public SortedMap<String, String> labels() {
             return Markers.labels(spec.key(), shard, name);
@@ -102,6 +135,7 @@ public sealed interface KubernetesAction extends Action {
             annotations.putAll(ServerConfig.madeWith(spec));
             annotations.put(Markers.DIRECTIVES, ServerConfig.directives(spec));
             annotations.put(Markers.ACCESS, aclFile.hex());
+            annotations.put(Markers.AVOIDS, String.join(" ", avoids));
             return annotations;
         }
 

@@ -55,6 +55,12 @@ public final class Markers {
     /** Annotation: fingerprint of the access files that the pod was made for, or whose users its server has listed since. */
     public static final String ACCESS = PREFIX + "access";
 
+    /** Annotation: machines on which the pod must not run, between spaces. Mostly empty, and missing on pods of earlier releases. */
+    public static final String AVOIDS = PREFIX + "avoids";
+
+    /** Annotation: when the operator last tried to move the member away from others, in seconds since 1970, and among which machines. */
+    public static final String MOVE_TRIED = PREFIX + "move-tried";
+
     /** Label: index of the shard. It never changes. */
     public static final String SHARD = PREFIX + "shard";
 

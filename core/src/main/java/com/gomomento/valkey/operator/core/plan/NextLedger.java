@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;
 import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,7 +49,10 @@ final class NextLedger {
         next.silentSince = since(member -> isSilent(member, situation), situation, situation.missing()::silentSince);
         next.hungSince =
                 since(member -> UnreachablePrimary.hangs(member, situation), situation, situation.missing()::hungSince);
-        next.unreachedSince = since(Member::unreached, situation, situation.missing()::unreachedSince);
+        next.unreachedSince = since(
+                member -> member.unreached() || situation.busPorts().isMissed(member),
+                situation,
+                situation.missing()::unreachedSince);
         next.missedSince = missed(situation);
         next.crashes = situation.deaths().crashes();
         next.unsettledSince = draft.reasons().isEmpty()
@@ -132,11 +136,13 @@ final class NextLedger {
         for (Member member : situation.members().values()) {
             member.pod()
                     .filter(pod -> pod.finished() || pod.terminating())
-                    .ifPresent(pod -> endings.put(
+                    .ifPresent(pod -> endings.merge(
                             member.name(),
                             new Ledger.End(
                                     pod.uid(),
-                                    pod.finished() || situation.missing().hasEndedWithoutPod(member))));
+                                    Suspect.wasSeenToEnd(pod)
+                                            || situation.missing().hasEndedWithoutPod(member)),
+                            (known, now) -> known.finished() && known.podUid().equals(now.podUid()) ? known : now));
         }
         return endings;
     }

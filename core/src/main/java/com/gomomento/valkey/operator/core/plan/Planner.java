@@ -17,7 +17,9 @@ import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
 import com.gomomento.valkey.operator.core.plan.peers.LostShardRule;
 import com.gomomento.valkey.operator.core.plan.peers.MeetRule;
 import com.gomomento.valkey.operator.core.plan.pods.BookkeepingRule;
+import com.gomomento.valkey.operator.core.plan.pods.BudgetRule;
 import com.gomomento.valkey.operator.core.plan.pods.MembershipRule;
+import com.gomomento.valkey.operator.core.plan.pods.MoveApartRule;
 import com.gomomento.valkey.operator.core.plan.pods.OutdatedPendingPodRule;
 import com.gomomento.valkey.operator.core.plan.pods.RetireRule;
 import com.gomomento.valkey.operator.core.plan.pods.RollRule;
@@ -87,12 +89,19 @@ public final class Planner {
             new RollRule(),
             new RetireRule(),
             new SpreadRule(),
+            new MoveApartRule(),
+            new BudgetRule(),
             new BookkeepingRule(),
             new AccessRule());
 
     /** Rules that change what runs. They rest while no usable spec is known. */
-    private static final Set<Class<? extends Rule>> CHANGES =
-            Set.of(RebalanceRule.class, HandoverRule.class, DirectivesRule.class, RollRule.class, SpreadRule.class);
+    private static final Set<Class<? extends Rule>> CHANGES = Set.of(
+            RebalanceRule.class,
+            HandoverRule.class,
+            DirectivesRule.class,
+            RollRule.class,
+            SpreadRule.class,
+            MoveApartRule.class);
 
     private Planner() {}
 
@@ -209,16 +218,7 @@ public final class Planner {
         if (Succession.underWay(situation)) {
             draft.stillDisrupted(HandoverRule.POLL);
         }
-        rules.stream()
-                // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they
-                // leave.
-                .filter(rule -> !CHANGES.contains(rule.getClass())
-                        || (basis == Basis.DECLARED && (inputProblem.isEmpty() || rule instanceof RebalanceRule)))
-                .forEach(rule -> {
-                    draft.speaks(rule.getClass());
-                    rule.apply(situation, draft);
-                });
-        draft.speaks(Planner.class);
+        apply(rules, basis == Basis.DECLARED, inputProblem.isEmpty(), situation, draft);
         if (declaration.paused()
                 && !(draft.actions().isEmpty() && draft.reasons().isEmpty())) {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
@@ -237,6 +237,27 @@ public final class Planner {
         return new Explanation(plan, draft.parts());
     }
 
+    private static void apply(List<Rule> rules, boolean declared, boolean valid, Situation situation, Draft draft) {
+        boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
+        rules.stream()
+                .filter(rule -> !collected || rule instanceof TakeoverRule)
+                // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they
+                // leave.
+                .filter(rule ->
+                        !CHANGES.contains(rule.getClass()) || (declared && (valid || rule instanceof RebalanceRule)))
+                .forEach(rule -> {
+                    draft.speaks(rule.getClass());
+                    rule.apply(situation, draft);
+                });
+        draft.speaks(Planner.class);
+        if (situation.declaration().deleting()) {
+            draft.because(
+                    Reason.Kind.PAUSED,
+                    "the cluster is being deleted"
+                            + (collected ? "" : "; it is looked after until its finalizers are removed"));
+        }
+    }
+
     private static Optional<String> inputProblem(
             ClusterDeclaration declaration, Resolution resolution, Observation observation) {
         Optional<String> ofSpec = switch (resolution) {
@@ -251,6 +272,7 @@ public final class Planner {
                 .orElseGet(
                         () -> declaration
                                 .tlsSecret()
+                                .filter(_ -> !declaration.deleting())
                                 .map(
                                         _ ->
                                                 "spec.tls is set, but this program does not support TLS and will not run the cluster without it"));

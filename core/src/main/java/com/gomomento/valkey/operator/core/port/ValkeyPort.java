@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.port;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -11,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -68,6 +70,12 @@ public interface ValkeyPort {
     default SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
         return new TreeMap<>();
     }
+
+    /**
+     * Closes the connections to addresses that the cluster had at the last call and has no more. A client that reconnects there would give
+     * the operator's password to the next pod with that address.
+     */
+    default void keep(ClusterKey cluster, Set<String> addresses) {}
 
     /** Returns the means to change users on running servers. Without them, only new pods get changed users. */
     default Optional<UsersPort> users() {

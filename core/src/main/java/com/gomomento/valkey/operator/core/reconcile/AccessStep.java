@@ -68,6 +68,9 @@ final class AccessStep {
     }
 
     Result run(Resolution resolution) {
+        if (view().isCollected(declaration())) {
+            return new Result(AccessReport.NONE, ledger);
+        }
         AccessLedger known = ledger.access();
         Optional<UsersStep> users = context.valkey().users().map(port -> new UsersStep(this, port, known));
         Optional<TlsStep> tls = context.valkey()

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,10 +140,14 @@ final class FinalCheck {
      * Returns the commands in batches, to be sent one after the other. Claims come first, because they rest on the look just now.
      */
     static List<List<ValkeyAction>> claimsFirst(List<ValkeyAction> commands) {
-        Map<Boolean, List<ValkeyAction>> byClaim =
-                commands.stream().collect(Collectors.partitioningBy(ValkeyAction.ClaimSlots.class::isInstance));
+        return first(commands, ValkeyAction.ClaimSlots.class::isInstance);
+    }
+
+    /** Returns the urgent actions and then the others, as batches of which none is empty. */
+    static <A> List<List<A>> first(List<A> actions, Predicate<A> urgent) {
+        Map<Boolean, List<A>> batches = actions.stream().collect(Collectors.partitioningBy(urgent));
         return Stream.of(true, false)
-                .map(byClaim::get)
+                .map(batches::get)
                 .filter(batch -> !batch.isEmpty())
                 .toList();
     }

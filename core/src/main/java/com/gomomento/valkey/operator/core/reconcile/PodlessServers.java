@@ -7,9 +7,12 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +28,24 @@ import java.util.TreeMap;
 final class PodlessServers {
 
     private PodlessServers() {}
+
+    /**
+     * Like {@link #ask}, but also doubts each pod that is called ended though no kubelet saw its server end. Kubernetes says that of the pods
+     * of a deleted Node, and a kubelet of containers that it can't find. While such a server may run, its pod is left out of the result.
+     */
+    static Observation observe(
+            ValkeyPort valkey,
+            SortedMap<NodeName, ValkeyPort.Target> targets,
+            Optional<Trust> tls,
+            KubernetesView view,
+            SortedMap<NodeName, Ledger.End> endings) {
+        SortedMap<NodeName, PodView> sure = new TreeMap<>(view.pods());
+        sure.values().removeIf(pod -> pod.finished() && !Suspect.wasSeenToEnd(pod));
+        SortedMap<NodeName, NodeReport> reports = ask(valkey, targets, tls, view.withPods(sure), endings);
+        SortedMap<NodeName, PodView> pods = new TreeMap<>(view.pods());
+        pods.keySet().removeIf(name -> !sure.containsKey(name) && reports.containsKey(name));
+        return new Observation(view.withPods(pods), reports);
+    }
 
     /** Asks {@code targets}. Adds servers to them whose pods are gone and that may still run. */
     static SortedMap<NodeName, NodeReport> ask(

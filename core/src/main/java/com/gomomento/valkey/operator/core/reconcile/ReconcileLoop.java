@@ -127,13 +127,7 @@ public final class ReconcileLoop {
                 publish(declaration, published, plan);
                 yield new Outcome(plan.ledger(), plan.requeueAfter(), false);
             }
-            case KubernetesPort.Present present
-            when present.declaration().deleting() -> {
-                // The cluster owns everything, so garbage collection deletes it all. That needs neither the operator
-                // nor Valkey.
-                UrgentFailovers.letGo(valkey, key);
-                yield new Outcome(ledger, UNDECODABLE_POLL, false);
-            }
+
             case KubernetesPort.Present present ->
                 step(present, ledger.of(present.declaration().uid(), now), now, clock);
         };
@@ -148,14 +142,15 @@ public final class ReconcileLoop {
         Context context = new Context(declaration.key(), targets, valkey, journal, clock);
         UrgentFailovers urgent = new UrgentFailovers(context, declaration.paused(), ledger);
         urgent.handOver(present.view());
-        SortedMap<NodeName, NodeReport> reports =
-                PodlessServers.ask(valkey, targets, tls, present.view(), ledger.endings());
-        urgent.watch(new Observation(present.view(), reports));
+        Observation seen = PodlessServers.observe(valkey, targets, tls, present.view(), ledger.endings());
+        SortedMap<NodeName, NodeReport> reports = seen.reports();
+        urgent.watch(seen);
+        valkey.keep(declaration.key(), Targets.addresses(present.view(), targets));
         Instant observed = clock.instant();
         AccessStep.Result access =
                 new AccessStep(context, kubernetes, present, reports, urgent.noted()).run(resolution);
         Duration delay = Duration.between(observed, clock.instant());
-        Observation observation = new Observation(present.view(), reports, access.report());
+        Observation observation = new Observation(seen.kubernetes(), reports, access.report());
         Ledger informed = SlotSurvey.ask(valkey, targets, reports, spec, access.ledger());
         Plan plan = planning.plan(declaration, resolution, observation, present.published(), informed, now);
         plan.events().forEach(journal::record);
@@ -276,8 +271,8 @@ public final class ReconcileLoop {
             }
         }
         SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
-        if (!writes.isEmpty()) {
-            collect(declaration.key(), writes, kubernetes.execute(declaration, writes), results);
+        for (List<KubernetesAction> batch : budgetFirst(writes)) {
+            collect(declaration.key(), batch, kubernetes.execute(declaration, batch), results);
         }
         if (!resizes.isEmpty()) {
             collect(declaration.key(), resizes, kubernetes.resize(declaration, resizes), results);
@@ -301,6 +296,12 @@ public final class ReconcileLoop {
             collect(declaration.key(), batch, valkey.execute(targets, batch), results);
         }
         return new Results(results);
+    }
+
+    /** If the operator ended between a new pod and the budget that counts it, Kubernetes could evict a last copy. */
+    private static List<List<KubernetesAction>> budgetFirst(List<KubernetesAction> writes) {
+        boolean creates = writes.stream().anyMatch(KubernetesAction.CreateMember.class::isInstance);
+        return FinalCheck.first(writes, write -> creates && write instanceof KubernetesAction.ApplyDisruptionBudget);
     }
 
     private void collect(

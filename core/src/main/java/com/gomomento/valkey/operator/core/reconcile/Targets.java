@@ -15,9 +15,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which servers a step asks, and how it reaches them. */
 final class Targets {
@@ -55,6 +58,16 @@ final class Targets {
             }
         }
         return targets;
+    }
+
+    /** Returns the addresses at which a member may still run. */
+    static Set<String> addresses(KubernetesView view, SortedMap<NodeName, ValkeyPort.Target> targets) {
+        return Stream.concat(
+                        targets.values().stream().map(ValkeyPort.Target::ip),
+                        view.pods().values().stream()
+                                .filter(pod -> !pod.finished())
+                                .flatMap(pod -> pod.ip().stream()))
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -48,8 +48,13 @@ final class UrgentFailovers {
         this.ledger = ledger;
     }
 
-    /** Closes the connections that are held to a cluster's primaries. */
+    /** Closes the connections that are open to a cluster's servers. */
     static void letGo(ValkeyPort valkey, ClusterKey key) {
+        valkey.keep(key, Set.of());
+        holdNone(valkey, key);
+    }
+
+    private static void holdNone(ValkeyPort valkey, ClusterKey key) {
         valkey.failovers().ifPresent(port -> port.hold(key, List.of(), _ -> Optional::empty));
     }
 
@@ -127,7 +132,7 @@ final class UrgentFailovers {
     /** Watches the primaries that have a replica, and has replicas elected whose primaries a kubelet saw end. */
     void watch(Observation observation) {
         if (port.isEmpty()) {
-            letGo(context.valkey(), context.key());
+            holdNone(context.valkey(), context.key());
             return;
         }
         FailoverPort failovers = port.get();

@@ -324,6 +324,6 @@ class RetireTest {
         scene.nodes.removeFirst();
         assertThat(only(scene.plan(), KubernetesAction.ApplyDisruptionBudget.class)
                         .minAvailable())
-                .isEqualTo(9);
+                .isEqualTo(10);
     }
 }

@@ -19,10 +19,12 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,6 +73,7 @@ final class Scene {
     OptionalInt budget = OptionalInt.empty();
 
     Optional<String> unusable = Optional.empty();
+    final Map<String, Machine> machines = new HashMap<>();
     Ledger ledger = Ledger.EMPTY;
     Instant now = NOW;
     List<AclUser> users = List.of();
@@ -206,7 +209,7 @@ final class Scene {
                         Optional.of(CREDENTIALS),
                         true,
                         Optional.of(accessFile()),
-                        budget.isPresent() ? budget : OptionalInt.of(shards * (1 + replicas) - 1))
+                        budget.isPresent() ? budget : OptionalInt.of(shards * (1 + replicas) - Math.min(1, replicas)))
                 : new KubernetesView(
                         records,
                         pods,
@@ -216,7 +219,7 @@ final class Scene {
                         false,
                         Optional.empty(),
                         OptionalInt.empty());
-        return new Observation(view, reports);
+        return new Observation(view.withSurroundings(new Surroundings(machines, List.of(), false)), reports);
     }
 
     /** Everything that the planner is given. */

@@ -84,10 +84,11 @@ class ReconcileLoopTest extends StepFixture {
     @Test
     void aClusterThatIsBeingDeletedIsLeftToKubernetes() {
         snapshot = present(true);
-        assertThat(step(Planner::plan, REMEMBERED))
-                .isEqualTo(new ReconcileLoop.Outcome(REMEMBERED, Duration.ofSeconds(30), false));
+
+        step(Planner::plan, Ledger.EMPTY);
+
         assertThat(done).isEmpty();
-        assertThat(published).isEmpty();
+        assertThat(published).extracting(ClusterStatus::message).containsExactly("the cluster is being deleted");
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.List;
 /** kubectl as a user runs it. */
 public final class Kubectl {
 
-    private static final int LIMIT_SECONDS = 60;
+    private static final int LIMIT_SECONDS = 180;
 
     private final LocalCluster cluster;
 

@@ -83,13 +83,13 @@ class ActionsIT extends SharedBed {
         var service = bed.admin().services().inNamespace(bed.namespace()).withName("drift");
 
         service.patch(
-                MERGE, "{\"metadata\":{\"labels\":{\"team\":\"shop\"}},\"spec\":{\"publishNotReadyAddresses\":false}}");
+                MERGE, "{\"metadata\":{\"labels\":{\"team\":\"shop\"}},\"spec\":{\"publishNotReadyAddresses\":true}}");
         TestCluster.eventually("the change is seen", () -> !cluster.view().servicePresent());
         assertThat(cluster.run(new ApplyService())).isEqualTo(new Applied());
 
         assertThat(cluster.view().servicePresent()).isTrue();
         Service repaired = service.get();
-        assertThat(repaired.getSpec().getPublishNotReadyAddresses()).isTrue();
+        assertThat(repaired.getSpec().getPublishNotReadyAddresses()).isNotEqualTo(true);
         assertThat(repaired.getMetadata().getLabels()).containsEntry("team", "shop");
         assertThat(cluster.run(new ApplyService())).isEqualTo(new AlreadyDone());
     }

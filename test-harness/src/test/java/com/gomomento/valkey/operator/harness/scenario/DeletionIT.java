@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,49 @@ class DeletionIT {
         scenario.makeNamespace();
         ValkeyClusterHandle again = scenario.cluster("active", 3, 1);
         scenario.check(again).settled(FORMING);
+    }
+
+    @Test
+    void heldByAFinalizerItIsLookedAfter(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
+        Canaries canaries = cluster.writeCanaries();
+        Consumer<String> finalizers = list -> scenario.bench()
+                .kubectl()
+                .run(
+                        "-n",
+                        scenario.namespace(),
+                        "patch",
+                        "valkeycluster/shop",
+                        "--type=merge",
+                        "-p",
+                        "{\"metadata\":{\"finalizers\":" + list + "}}");
+        finalizers.accept("[\"example.com/backup\"]");
+        try {
+            cluster.delete();
+            cluster.awaitMessage("the cluster is being deleted", FORMING);
+            Pod primary = cluster.member(0, true);
+            scenario.faults().kill(primary);
+            scenario.check(cluster).replacedThough(primary, "Updating", FORMING);
+            canaries.assertAll();
+
+            scenario.bench()
+                    .kubectl()
+                    .run(
+                            "-n",
+                            scenario.namespace(),
+                            "delete",
+                            "valkeycluster/shop",
+                            "--cascade=foreground",
+                            "--wait=false");
+            Patience.until(
+                    GOING,
+                    "only the ValkeyCluster to be left",
+                    () -> left(scenario).size() == 1);
+            scenario.check(cluster).calmWithin(GOING, Duration.ofSeconds(3));
+            assertThat(scenario.history().podNames()).hasSize(3);
+        } finally {
+            finalizers.accept("[]");
+        }
     }
 
     @Test

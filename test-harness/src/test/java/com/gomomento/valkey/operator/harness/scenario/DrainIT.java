@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,5 +32,26 @@ class DrainIT {
             writer.assertNothingLost();
         }
         canaries.assertAll();
+    }
+
+    @Test
+    void aSecondBudgetIsNamed(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 0);
+        Kubectl kubectl = scenario.bench().kubectl();
+
+        kubectl.run("-n", scenario.namespace(), "create", "pdb", "another", "--min-available=1", "--selector=app=web");
+        kubectl.run(
+                "-n",
+                scenario.namespace(),
+                "create",
+                "pdb",
+                "mine",
+                "--min-available=1",
+                "--selector=app.kubernetes.io/name in (valkey),!app");
+        assertThat(cluster.awaitEvent("DrainBlocked", LIMIT)).contains("PodDisruptionBudget mine selects");
+
+        kubectl.run("-n", scenario.namespace(), "delete", "pdb", "mine");
+        Patience.until(
+                LIMIT, "the condition to go", () -> !cluster.view().conditions().contains("DrainBlocked=True"));
     }
 }

@@ -6,7 +6,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -79,6 +81,10 @@ class LostMachineIT {
             try {
                 there.forEach(scenario.faults()::freeze);
                 checks.without(machine).settled(HEALING);
+                Patience.until(
+                        RETURN,
+                        "DNS to name only those who serve",
+                        () -> named(cluster).equals(Set.copyOf(cluster.addresses())));
                 there.forEach(scenario.faults()::thaw);
                 Patience.until(
                         RETURN,
@@ -101,15 +107,31 @@ class LostMachineIT {
      */
     @Test
     void serversOutliveTheirPods(Scenario scenario) throws IOException {
+        ValkeyClusterHandle single = scenario.formed("single", 1, 0);
+        Canaries ofSingle = single.writeCanaries();
+        Pod only = single.member(0, true);
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 0);
         Canaries canaries = cluster.writeCanaries();
-        String machine = cluster.member(1, true).getSpec().getNodeName();
+        String machine = only.getSpec().getNodeName();
         Machines machines = scenario.bench().machines();
         try (Writer writer = cluster.startWriter()) {
             machines.freezeKubelet(machine);
             try {
                 on(machine, cluster).forEach(scenario.faults()::deleteAtOnce);
+                // This is what the garbage collector writes about the pods of a deleted Node.
+                scenario.bench()
+                        .kubectl()
+                        .run(
+                                "-n",
+                                scenario.namespace(),
+                                "patch",
+                                "pod",
+                                only.getMetadata().getName(),
+                                "--subresource=status",
+                                "-p",
+                                "{\"status\":{\"phase\":\"Failed\"}}");
                 cluster.awaitMessage("still runs although its pod is being deleted", HEALING);
+                single.awaitEvent("FailedOver", HEALING);
                 Patience.untilNone(
                         HEALING, "successors to take over", () -> cluster.view().notActive());
             } finally {
@@ -121,6 +143,21 @@ class LostMachineIT {
         }
         canaries.assertAll();
         assertThat(cluster.view().conditions()).doesNotContain("DataLost=True");
+        scenario.check(single).settled(HEALING);
+        ofSingle.assertAll();
+    }
+
+    private static Set<String> named(ValkeyClusterHandle cluster) {
+        return HostCommand.run(
+                        10,
+                        List.of(
+                                "getent",
+                                "ahostsv4",
+                                cluster.name() + "." + cluster.namespace() + ".svc.cluster.local"),
+                        "")
+                .lines()
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .collect(Collectors.toSet());
     }
 
     private static List<Pod> on(String machine, ValkeyClusterHandle cluster) {

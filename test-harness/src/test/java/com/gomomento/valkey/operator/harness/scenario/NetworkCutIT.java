@@ -129,4 +129,30 @@ class NetworkCutIT {
                 .as("writes that a primary took alone for too long")
                 .noneMatch(write -> cut.lasted(write.at()));
     }
+
+    @Test
+    void aClosedBusPortOfANewClusterDelaysOnlyItsOwnNode(Scenario scenario) {
+        Duration limit = Duration.ofSeconds(90);
+        scenario.faults().limitPods(1);
+        ValkeyClusterHandle cluster = scenario.cluster("shop", 3, 1);
+        Pod first = Patience.untilFound(
+                limit, "a first pod", () -> cluster.livePods().stream().findFirst());
+
+        try (NetworkCut _ = scenario.faults().cut(first, NetworkCut.Way.BOTH, NetworkCut.Traffic.ofTheBus())) {
+            scenario.faults().limitPods(9);
+            cluster.awaitMessage(
+                    "port 16379 of " + first.getMetadata().getName() + " at "
+                            + first.getStatus().getPodIP() + " can't be reached",
+                    limit);
+            Patience.until(
+                    Duration.ofSeconds(40),
+                    "the other shards to have replicas",
+                    () -> cluster.ask().values().stream()
+                                    .filter(view -> !view.self().isPrimary())
+                                    .count()
+                            == 2);
+        }
+
+        scenario.check(cluster).settled(limit);
+    }
 }

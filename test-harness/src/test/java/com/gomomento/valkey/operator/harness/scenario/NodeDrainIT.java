@@ -4,44 +4,114 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** {@code kubectl drain} itself, with a writer: it waits for the budget, and clients lose nothing. */
+/** {@code kubectl drain} and {@code kubectl taint} themselves. */
 @ScenarioTest
 @DisturbsOperator
 class NodeDrainIT {
-
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final SortedMap<String, String> ZONES =
+            new TreeMap<>(Map.of("node1", "zone-a", "node2", "zone-b", "node3", "zone-c"));
+
+    /** The cluster without replicas tolerates everything, so the scheduler would put its pods back on a cordoned machine. */
+    @Test
+    @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void machinesWithoutZonesAreEmptiedInTurnUnderWrites(Scenario scenario) throws IOException {
+        Kubectl kubectl = scenario.bench().kubectl();
+        kubectl.run("label", "nodes", "--all", ZONE + "-");
+        try {
+            ValkeyClusterHandle bare = scenario.handle("bare")
+                    .create(Map.of(
+                            "configRef",
+                            scenario.plainConfig(),
+                            "shards",
+                            3,
+                            "placement",
+                            Map.of("tolerations", List.of(Map.of("operator", "Exists")))));
+            ValkeyClusterHandle copied = scenario.cluster("copied", 3, 1);
+            List<ValkeyClusterHandle> clusters = List.of(bare, copied);
+            clusters.forEach(cluster -> awaitSpread(scenario, cluster));
+            List<Canaries> canaries =
+                    clusters.stream().map(ValkeyClusterHandle::writeCanaries).toList();
+            assertThat(scenario.faults().evict(bare.member(0, true))).isFalse();
+
+            try (Writer first = bare.startWriter();
+                    Writer second = copied.startWriter()) {
+                for (String machine : ZONES.keySet()) {
+                    kubectl.run(
+                            "drain",
+                            machine,
+                            "--pod-selector=app.kubernetes.io/instance in (bare,copied)",
+                            "--delete-emptydir-data",
+                            "--timeout=170s");
+                    clusters.forEach(cluster -> assertThat(machines(cluster)).doesNotContain(machine));
+                    kubectl.run("uncordon", machine);
+                }
+                clusters.forEach(cluster -> awaitSpread(scenario, cluster));
+                for (Writer writer : List.of(first, second)) {
+                    writer.stop();
+                    writer.assertNothingLost();
+                }
+            }
+
+            canaries.forEach(Canaries::assertAll);
+        } finally {
+            ZONES.forEach((machine, zone) -> {
+                scenario.faults().cordon(machine, false);
+                kubectl.run("label", "--overwrite", "node", machine, ZONE + "=" + zone);
+            });
+        }
+    }
 
     @Test
-    void aNodeIsEmptiedUnderWrites(Scenario scenario) throws IOException {
-        ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
+    void aTaintThatLeavesNoPlaceIsToldUntilItIsTolerated(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.handle("shop")
+                .create(Map.of("configRef", scenario.plainConfig(), "placement", Map.of("zones", List.of("zone-c"))));
+        scenario.check(cluster).settled(LIMIT);
         Canaries canaries = cluster.writeCanaries();
-
-        String node = cluster.member(0, true).getSpec().getNodeName();
         Kubectl kubectl = scenario.bench().kubectl();
-        try (Writer writer = cluster.startWriter()) {
-            kubectl.run(
-                    "drain",
-                    node,
-                    "--pod-selector=app.kubernetes.io/instance=shop",
-                    "--delete-emptydir-data",
-                    "--timeout=55s");
+
+        kubectl.run("taint", "node", "node3", "example.com/for=cache:NoSchedule");
+        try {
+            assertThat(cluster.awaitEvent("DrainBlocked", LIMIT))
+                    .contains("can't move away from node3", "untolerated taint");
+            assertThat(scenario.faults().evict(cluster.member(0, true))).isFalse();
+
+            cluster.patch(Map.of(
+                    "placement", Map.of("tolerations", List.of(Map.of("key", "example.com/for", "value", "cache")))));
             scenario.check(cluster).settled(LIMIT);
-            assertThat(kubectl.run(
-                            "-n",
-                            scenario.namespace(),
-                            "logs",
-                            "--selector=app.kubernetes.io/instance=shop",
-                            "--tail=-1"))
-                    .as("the operator or the ending primary has a replica take over, and nobody waits for an election")
-                    .containsPattern("(Manual|Forced) failover (user|primary) request accepted");
-            writer.stop();
-            writer.assertNothingLost();
         } finally {
-            kubectl.run("uncordon", node);
+            kubectl.run("taint", "node", "node3", "example.com/for-");
         }
-        assertThat(cluster.pods()).noneMatch(pod -> node.equals(pod.getSpec().getNodeName()));
+
+        assertThat(machines(cluster)).containsOnly("node3");
         canaries.assertAll();
+    }
+
+    private static List<String> machines(ValkeyClusterHandle cluster) {
+        return cluster.livePods().stream()
+                .map(pod -> pod.getSpec().getNodeName())
+                .toList();
+    }
+
+    private static void awaitSpread(Scenario scenario, ValkeyClusterHandle cluster) {
+        Patience.until(
+                LIMIT,
+                cluster.name() + " to use all machines",
+                () -> machines(cluster).containsAll(ZONES.keySet()));
+        scenario.check(cluster).settled(LIMIT);
+        assertThat(IntStream.range(0, 3)
+                        .mapToObj(shard -> cluster.member(shard, true).getSpec().getNodeName()))
+                .doesNotHaveDuplicates();
+        assertThat(cluster.view().conditions()).containsExactly("Ready=True", "Progressing=False");
     }
 }

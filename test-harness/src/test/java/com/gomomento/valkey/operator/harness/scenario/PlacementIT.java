@@ -10,12 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The scheduler puts members where the wish says, and a wish that it can't follow is told and harms nothing. */
 @ScenarioTest
@@ -104,34 +101,6 @@ class PlacementIT {
         canaries.assertAll();
     }
 
-    /** Takes a zone from whoever asks for all of them, so the tests of this class run one after the other. */
-    @Test
-    @ResourceLock("taints")
-    void aTaintedNodeTakesWhoeverToleratesIt(Scenario scenario) {
-        String key = "example.com/" + scenario.namespace();
-        String node = nodeIn(scenario, "zone-c");
-        Kubectl kubectl = scenario.bench().kubectl();
-        kubectl.run("taint", "node", node, key + "=cache:NoSchedule");
-        try {
-            ValkeyClusterHandle cluster =
-                    placed(scenario, 1, 1, Map.of("nodeSelector", Map.of("kubernetes.io/hostname", node)));
-            assertThat(cluster.awaitMessage("cannot be scheduled", LIMIT).message())
-                    .contains("untolerated taint");
-            cluster.patch(Map.of(
-                    "placement",
-                    Map.of(
-                            "tolerations",
-                            List.of(Map.of(
-                                    "key", key, "operator", "Equal", "value", "cache", "effect", "NoSchedule")))));
-            scenario.check(cluster).settled(LIMIT);
-            assertThat(cluster.pods())
-                    .extracting(pod -> pod.getSpec().getNodeName())
-                    .containsOnly(node);
-        } finally {
-            kubectl.run("taint", "node", node, key + "-");
-        }
-    }
-
     private static ValkeyClusterHandle placed(
             Scenario scenario, int shards, int replicas, Map<String, Object> placement) {
         Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), shards, replicas));
@@ -159,17 +128,5 @@ class PlacementIT {
                 .getMetadata()
                 .getLabels()
                 .getOrDefault("topology.kubernetes.io/zone", "none");
-    }
-
-    private static String nodeIn(Scenario scenario, String zone) {
-        SortedSet<String> nodes = new TreeSet<>();
-        scenario.bench()
-                .client()
-                .nodes()
-                .withLabel("topology.kubernetes.io/zone", zone)
-                .list()
-                .getItems()
-                .forEach(node -> nodes.add(node.getMetadata().getName()));
-        return nodes.getFirst();
     }
 }

@@ -12,7 +12,9 @@ import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -198,6 +200,14 @@ public record Member(
         return pod.flatMap(PodView::machine);
     }
 
+    /** Returns the machines on which the pod was not allowed to run. */
+    public List<String> avoids() {
+        return pod.map(view -> view.annotations().get(Markers.AVOIDS))
+                .filter(names -> !names.isEmpty())
+                .map(names -> List.of(names.split(" ")))
+                .orElse(List.of());
+    }
+
     /** Returns the node id that the server reports or, if it does not answer, the last one in its ValkeyNode. */
     public Optional<NodeId> nodeId() {
         return answer.map(Reachable::id).or(() -> record.status().nodeId());
@@ -258,7 +268,7 @@ public record Member(
      * True if the member answers as a replica and has a whole copy of its shard's data:
      *
      * <ol>
-     *   <li>It was in sync before. During a new sync, a replica keeps its old copy until the new one is complete.
+     *   <li>It was in sync before. During a new sync, a replica keeps its old copy until the new one is complete, unless it says that it is empty.
      *   <li>It led the shard and has not reached the new primary yet. Then its ValkeyNode says Active. If the member was to leave
      *       before that was written, its replication offset shows it.
      * </ol>
@@ -267,7 +277,7 @@ public record Member(
         boolean full = record.status().lifecycle() == Lifecycle.ACTIVE
                 || answer.filter(said -> said.offset().bytes() > NEVER_IN_SYNC).isPresent();
         return answer.flatMap(Reachable::replication)
-                .filter(link -> link.copied() || full)
+                .filter(link -> link.copied() || (full && !link.emptied()))
                 .isPresent();
     }
 

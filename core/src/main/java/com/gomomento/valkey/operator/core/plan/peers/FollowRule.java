@@ -105,6 +105,8 @@ public final class FollowRule implements Rule {
     }
 
     private static boolean knownToAll(NodeId id, Situation situation) {
-        return situation.connected().stream().allMatch(view -> view.beliefs().knows(id));
+        return situation.connected().stream()
+                .allMatch(view ->
+                        view.beliefs().knows(id) || view.tellers().stream().allMatch(situation.busPorts()::isClosed));
     }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.peers;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -36,7 +37,9 @@ public final class MeetRule implements Rule {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        List<Member> live = situation.live();
+        List<Member> live = situation.live().stream()
+                .filter(member -> !lacksName(member, situation))
+                .toList();
         // A new cluster claims its slots before any introduction; see docs/adr/0013-slots-before-introductions.md.
         boolean claimsFirst = !situation.hasBeenActive() && !situation.complete();
         if (live.size() < 2 || claimsFirst) {
@@ -61,7 +64,8 @@ public final class MeetRule implements Rule {
                         .filter(member -> member.ownsSlots() || member.follows().isPresent())
                         .limit(MAX_HOSTS)
                         .toList()
-                : byStanding.subList(0, 1);
+                : byStanding.subList(
+                        0, situation.busPorts().worst().isPresent() ? Math.min(MAX_HOSTS, live.size()) : 1);
         Set<NodeName> joining = new TreeSet<>();
         // Hosts with the same view lack the same members.
         IdentityHashMap<Beliefs, List<ValkeyAction.Peer>> byView = new IdentityHashMap<>();
@@ -75,6 +79,15 @@ public final class MeetRule implements Rule {
         if (!joining.isEmpty()) {
             draft.because(Reason.Kind.PROGRESS, joining.size() + " of " + live.size() + " nodes are to join");
         }
+    }
+
+    /** With TLS, clients are sent to a node by its name. DNS has that once the pod is Ready, and resolvers remember a name that was missing. */
+    private static boolean lacksName(Member member, Situation situation) {
+        return situation.spec().endpoint().tls().isPresent()
+                && !member.ownsSlots()
+                && member.follows().isEmpty()
+                && !member.neverReady()
+                && member.pod().filter(PodView::ready).isEmpty();
     }
 
     /** Returns the live members that a view does not know, or knows at another address. */

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -10,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -64,7 +66,13 @@ public final class NewMembers {
                         .specOf(shard.id())
                         .withDirectives(situation.inputs().directives().forNew()),
                 situation.inputs().templates().of(shard.id()),
-                situation.inputs().accessFile().orElseThrow().fingerprint());
+                situation.inputs().accessFile().orElseThrow().fingerprint(),
+                // The successor of a lost member takes any machine. It can move on later.
+                replaces.map(old -> situation.members().get(old))
+                        .filter(old -> old.live() && !old.outlivesPod())
+                        .flatMap(Member::pod)
+                        .map(situation.inputs()::traps)
+                        .orElse(List.of()));
     }
 
     /**

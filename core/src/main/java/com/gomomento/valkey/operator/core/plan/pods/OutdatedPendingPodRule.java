@@ -36,6 +36,9 @@ public final class OutdatedPendingPodRule implements Rule {
         }
         for (Shard shard : situation.shards().values()) {
             for (Seat seat : shard.filledSeats()) {
+                seat.keeper()
+                        .filter(member -> avoidsInVain(member, seat, situation))
+                        .ifPresent(member -> replace(member, shard, situation, draft));
                 if (shard.wanted()
                         && seat.standing().stream()
                                 .allMatch(member -> neverCameUp(member)
@@ -44,6 +47,16 @@ public final class OutdatedPendingPodRule implements Rule {
                 }
             }
         }
+    }
+
+    /** True if a pod finds no machine, and avoids some that it could take by now. */
+    private static boolean avoidsInVain(Member member, Seat seat, Situation situation) {
+        return member.blocked()
+                && member.machine().isEmpty()
+                && !member.avoids().isEmpty()
+                && situation.inputs().hasCurrentTemplate(member)
+                && (seat.replaced().isEmpty()
+                        || !situation.inputs().traps(member.pod().orElseThrow()).containsAll(member.avoids()));
     }
 
     private static boolean neverCameUp(Member member) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -16,10 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gap: a member runs with another image, configuration or placement than the spec.
+ * Gap: a member runs with another image, configuration or placement than the spec, or its machine is drained.
  *
- * <p>Action: create its successor beside it, one at a time, replicas first. FollowRule, HandoverRule, RetireRule and ForgetRule
- * do the rest.
+ * <p>Action: create its successor beside it, one at a time, replicas first. Other rules do the rest.
  *
  * <p>Evidence: the shard is in order, apart from what a replacement mends. Nothing else is being replaced, no slots move, the
  * cluster has a quorum, and the data fits.
@@ -52,8 +52,9 @@ public final class RollRule implements Rule {
         long current = situation.live().stream()
                 .filter(member -> situation.shardOf(member).wanted() && !outdated(member, situation))
                 .count();
-        String progress = Math.max(0, Math.min(current, all - outdated.size())) + " of " + all
-                + " nodes have the image, configuration and placement of the spec";
+        String progress = drain(outdated, situation)
+                .orElse(Math.max(0, Math.min(current, all - outdated.size())) + " of " + all
+                        + " nodes have the image, configuration and placement of the spec");
         Optional<Shard> replacing = situation.shards().values().stream()
                 .filter(shard -> shard.wanted() && shard.isReplacing())
                 .findFirst();
@@ -66,6 +67,20 @@ public final class RollRule implements Rule {
         Optional<String> obstacle = obstacle(situation, draft).or(() -> replaceNext(situation, draft));
         draft.because(
                 Reason.Kind.PROGRESS, progress + (obstacle.isPresent() ? "; the next one is replaced" : ""), obstacle);
+    }
+
+    private static Optional<String> drain(List<Member> outdated, Situation situation) {
+        return outdated.stream()
+                .flatMap(member -> situation
+                        .inputs()
+                        .notice(member)
+                        .map(taint -> member.name() + " moves away from "
+                                + member.machine().orElseThrow()
+                                + (taint.equals(Machine.Taint.CORDON)
+                                        ? ", which is cordoned"
+                                        : ", which has the taint " + taint.key()))
+                        .stream())
+                .findFirst();
     }
 
     /** Returns what the whole cluster waits for before the next member is replaced. */
@@ -84,6 +99,7 @@ public final class RollRule implements Rule {
         if (!situation.podsCanStart()) {
             return Optional.of("its ConfigMap and Secrets exist");
         }
+
         return NewMembers.addressIsWatched(situation, draft)
                 ? Optional.of("no replica looks for a dead primary")
                 : Optional.empty();
@@ -92,7 +108,12 @@ public final class RollRule implements Rule {
     /** Replaces a member of the first shard that is in order. Returns what the shards lack if none is. */
     private static Optional<String> replaceNext(Situation situation, Draft draft) {
         Optional<String> first = Optional.empty();
-        for (Shard shard : situation.shards().values()) {
+        // A drain has a deadline, and a roll has none.
+        List<Shard> shards = situation.shards().values().stream()
+                .sorted(Comparator.comparing(
+                        shard -> drain(shard.standing(), situation).isEmpty()))
+                .toList();
+        for (Shard shard : shards) {
             Optional<Member> next = shard.wanted() ? next(shard, situation) : Optional.empty();
             if (next.isEmpty()) {
                 continue;
@@ -124,7 +145,8 @@ public final class RollRule implements Rule {
     /** True if only a new pod brings this member to the spec. */
     private static boolean outdated(Member member, Situation situation) {
         return (!situation.inputs().hasCurrentTemplate(member) && !InPlaceResize.applies(member, situation))
-                || situation.inputs().directives().needsPod(member);
+                || situation.inputs().directives().needsPod(member)
+                || situation.inputs().notice(member).isPresent();
     }
 
     private static void replace(Shard shard, Member old, Situation situation, Draft draft) {

@@ -5,11 +5,15 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -25,6 +29,7 @@ import java.util.SortedMap;
  * @param accessFile the ACL file that servers start with; empty while its passwords are unknown
  * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
+ * @param surroundings the machines, of which some want their pods gone
  */
 public record PodInputs(
         ClusterSpec spec,
@@ -35,7 +40,8 @@ public record PodInputs(
         String directivesForNew,
         Optional<AclFile> accessFile,
         Optional<String> access,
-        Fingerprint fingerprint) {
+        Fingerprint fingerprint,
+        Surroundings surroundings) {
 
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster) {
@@ -60,7 +66,8 @@ public record PodInputs(
                 accessFile
                         .filter(_ -> cluster.access().users().isEmpty())
                         .map(file -> file.fingerprint().hex()),
-                Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew));
+                Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew),
+                cluster.kubernetes().surroundings());
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */
@@ -91,9 +98,27 @@ public record PodInputs(
                 && directivesForNew.equals(pod.annotations().get(Markers.DIRECTIVES));
     }
 
-    /** True if a member runs, or will run, with the image, configuration and placement of the spec. */
+    /** True if a member runs, or will run, with the image, configuration and placement of the spec, and may stay on its machine. */
     public boolean isUpToDate(Member member) {
-        return hasCurrentTemplate(member) && directives.reached(member);
+        return hasCurrentTemplate(member)
+                && directives.reached(member)
+                && notice(member).isEmpty();
+    }
+
+    /** Returns the taint because of which a member has to leave its machine. */
+    public Optional<Machine.Taint> notice(Member member) {
+        return member.pod()
+                .flatMap(pod -> surroundings.machineOf(pod).flatMap(machine -> machine.notice(pod.tolerations())));
+    }
+
+    /** Returns the machines that a pod like this one would have to leave, and on which the scheduler would put it all the same. */
+    public List<String> traps(PodView like) {
+        return surroundings.machines().entrySet().stream()
+                .filter(machine -> machine.getValue().notice(like.tolerations()).isPresent()
+                        && machine.getValue().admits(like.tolerations()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /**

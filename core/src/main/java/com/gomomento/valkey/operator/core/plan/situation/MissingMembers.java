@@ -92,7 +92,7 @@ public final class MissingMembers {
         return cluster.ledger().hungSince().getOrDefault(member.name(), cluster.now());
     }
 
-    /** Returns since when a member is starting and has never answered: as remembered, or now. */
+    /** Returns since when a member has never answered, or its peers miss it: as remembered, or now. */
     public Instant unreachedSince(Member member) {
         return cluster.ledger().unreachedSince().getOrDefault(member.name(), cluster.now());
     }
@@ -140,7 +140,9 @@ public final class MissingMembers {
 
     /** True if a lost member's pod should have ended, but nothing confirms it: its machine is gone, hangs or is cut off. */
     public boolean isEndUnconfirmed(Member member) {
-        return member.lost() && !member.ended() && overdue(member);
+        // If the pod is gone and its server is silent, the operator knows within seconds.
+        boolean beingAsked = wasAskedWithoutPod(member) && !(member.report() instanceof Reachable);
+        return member.lost() && !member.ended() && overdue(member) && !beingAsked;
     }
 
     /** True if a member has ended, but its pod is still there long after it should be gone. Somebody's finalizer holds it. */

@@ -32,6 +32,8 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .thenComparing(Member::outlivesPod)
                 .thenComparing(member -> !inputs.hasCurrentTemplate(member))
                 .thenComparing(member -> !inputs.directives().reached(member))
+                .thenComparing(member -> inputs.notice(member).isPresent())
+                .thenComparing(member -> isMovedAway(member, members))
                 .thenComparing(member -> !member.ownsSlots())
                 .thenComparing(member -> !member.live())
                 .thenComparing(member -> !member.inSync())
@@ -50,6 +52,16 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
     /** True if a member has never come up and is outdated. It may wait for something that never happens. */
     private static boolean superseded(Member member, PodInputs inputs) {
         return member.vitality() == Member.Vitality.STARTING && !inputs.hasCurrentTemplate(member);
+    }
+
+    /** True if a member's successor was made to run on another machine, and nothing says that it can't. */
+    private static boolean isMovedAway(Member member, List<Member> seat) {
+        return seat.stream()
+                .filter(other -> !other.lost()
+                        && !other.blocked()
+                        && other.record().replaces().equals(Optional.of(member.name())))
+                .anyMatch(successor ->
+                        member.machine().filter(successor.avoids()::contains).isPresent());
     }
 
     /** Returns the member that stays. */

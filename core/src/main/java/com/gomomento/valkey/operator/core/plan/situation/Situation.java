@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.AccessFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.BusPorts;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.View;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
  *     never learns anything new, so nothing waits for it to agree.
  * @param creationFailure why the creation of the cluster has failed for good, if it has
  * @param deaths which members have died, and how soon
+ * @param busPorts which members their peers don't reach
  */
 public record Situation(
         ClusterDeclaration declaration,
@@ -62,7 +64,8 @@ public record Situation(
         Set<NodeId> failedForMost,
         List<View> connected,
         Optional<String> creationFailure,
-        Deaths deaths) {
+        Deaths deaths,
+        BusPorts busPorts) {
 
     /** What a cluster without a quorum lacks. */
     public static final String QUORUM = "most primaries answer and serve clients";
@@ -113,7 +116,8 @@ public record Situation(
                 failedForMost,
                 View.connected(cluster.views(), failedForMost, cluster.hasBeenActive(), cluster.now()),
                 BootstrapFailure.detect(cluster, inputs),
-                new Deaths(cluster, inputs));
+                new Deaths(cluster, inputs),
+                new BusPorts(cluster, ServerConfig.nodeTimeout(spec)));
     }
 
     /** Returns the ACL file for new pods. Without a usable spec its users are unknown, so the stored file stays as it is. */

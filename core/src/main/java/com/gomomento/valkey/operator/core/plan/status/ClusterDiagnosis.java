@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -40,6 +41,7 @@ final class ClusterDiagnosis {
                     Reason.Kind.PROGRESS, "waiting for " + unready.size() + " pods to be Ready: " + joined(unready));
         }
         tellCrashes(situation, draft);
+        tellClosedPort(situation, draft);
         tellUnserved(situation, draft);
         // Before all servers run, they can't agree. Asking them ten times a second would only slow their start.
         boolean underWay = starting.isEmpty() && situation.formed();
@@ -88,6 +90,24 @@ final class ClusterDiagnosis {
                 "node " + crashes.lastNode() + " of shard " + shard.id().index() + " ended soon after its start, "
                         + crashes.count() + " times in a row"
                         + (crashes.lastWords().isEmpty() ? "" : ": " + crashes.lastWords()));
+    }
+
+    private static void tellClosedPort(Situation situation, Draft draft) {
+        situation
+                .busPorts()
+                .worst()
+                .filter(_ -> !situation.declaration().paused())
+                .ifPresent(closed -> {
+                    ValkeyAction.Peer peer = closed.member().asPeer();
+                    draft.because(
+                            Reason.Kind.BLOCKED,
+                            "port " + ServerConfig.BUS_PORT + " of " + peer.name() + " at " + peer.ip()
+                                    + " can't be reached from "
+                                    + (closed.by().size() == 1
+                                            ? closed.by().getFirst().name()
+                                            : closed.by().size() + " nodes")
+                                    + ", which a NetworkPolicy or a firewall may cause");
+                });
     }
 
     private static void tellUnserved(Situation situation, Draft draft) {

@@ -64,7 +64,10 @@ public final class StatusWriter {
                         loss(situation, draft),
                         situation.deaths().memoryKills().message(),
                         MemoryRisk.warning(situation.spec()),
-                        CertificateExpiry.of(situation)),
+                        Stream.concat(
+                                        CertificateExpiry.of(situation).stream(),
+                                        MachineConditions.of(situation, state, reasons).stream())
+                                .toList()),
                 serving,
                 nodes,
                 ready,
@@ -152,7 +155,7 @@ public final class StatusWriter {
                         published.flatMap(ClusterStatus::loss),
                         published.flatMap(ClusterStatus::memoryKills),
                         Optional.empty(),
-                        CertificateExpiry.of(published)),
+                        CertificateExpiry.of(published).stream().toList()),
                 published.map(ClusterStatus::shards).orElse(0),
                 nodes,
                 (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),
@@ -223,7 +226,7 @@ public final class StatusWriter {
             Optional<String> loss,
             Optional<String> memoryKills,
             Optional<String> memoryRisk,
-            Optional<Condition> expiry) {
+            List<Condition> others) {
         String reason = state.word();
         // This tells a cluster that serves but was never Active from an empty one: see ClusterStatus.creating().
         ClusterState stage = state == ClusterState.CREATING ? ClusterState.UPDATING : state;
@@ -238,7 +241,7 @@ public final class StatusWriter {
                 sentence -> conditions.add(new Condition(ClusterStatus.OUT_OF_MEMORY, true, "NodeKilled", sentence)));
         memoryRisk.ifPresent(
                 sentence -> conditions.add(new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", sentence)));
-        expiry.ifPresent(conditions::add);
+        conditions.addAll(others);
         return conditions;
     }
 

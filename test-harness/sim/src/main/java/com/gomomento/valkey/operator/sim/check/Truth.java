@@ -85,7 +85,9 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
     /** True if the pod of a process exists and is not Terminating. */
     public boolean podStays(Roster.Instance process) {
         return api.get(process.pod())
-                .filter(pod -> pod.uid().equals(process.podUid()) && !pod.terminating())
+                .filter(pod -> pod.uid().equals(process.podUid())
+                        && !pod.terminating()
+                        && !pod.pod().state().finished())
                 .isPresent();
     }
 

@@ -25,6 +25,8 @@ import java.util.function.UnaryOperator;
  */
 public final class ApiServer {
 
+    final Nodes nodes = new Nodes();
+
     private static final long COLLECT_AT_LEAST_MILLIS = 20;
     private static final long COLLECT_AT_MOST_MILLIS = 2_000;
     private static final int COLLECTED_GRACE_SECONDS = 30;

@@ -160,6 +160,23 @@ public final class Machines {
         clearUpLater(machine, forced ? 0 : 1);
     }
 
+    /** Deletes the Node of a machine whose servers run on. Its pods are called Failed without any kubelet's word, and deleted later. */
+    public void deleteNode(String machine) {
+        cutKubeletOff(machine, true);
+        on(machine).forEach(container -> leftBehind.add(container.podUid()));
+        podsOf(machine)
+                .forEach(pod -> setState(
+                        pod,
+                        state -> state.finished()
+                                ? state
+                                : state.ended(new PodView.Exit("Error", Optional.empty(), ""))));
+    }
+
+    /** Begins to drain a machine, and returns what calls that off. */
+    public Runnable drain(String machine) {
+        return api.nodes.drain(machine, this, api, timeline);
+    }
+
     /** Reconnects a machine. It then ends the containers that it should no longer run. */
     public void reconnect(String machine) {
         isolated.remove(machine);
@@ -202,7 +219,7 @@ public final class Machines {
         });
     }
 
-    private List<Stored> podsOf(String machine) {
+    List<Stored> podsOf(String machine) {
         return api.list(Kind.POD).stream()
                 .filter(pod -> pod.pod().state().machine().equals(Optional.of(machine)))
                 .toList();
@@ -278,7 +295,7 @@ public final class Machines {
         }
         List<String> fitting = up.stream()
                 .filter(machine -> podsOf(machine).size() < podsPerMachine)
-                .filter(machine -> hasRoom(machine, pod))
+                .filter(machine -> hasRoom(machine, pod) && api.nodes.admits(machine, pod))
                 .toList();
         if (fitting.isEmpty()) {
             boolean manyPods = up.stream().allMatch(machine -> podsOf(machine).size() >= podsPerMachine);
@@ -364,7 +381,7 @@ public final class Machines {
 
     private void catchUp(Container container) {
         Optional<Stored> pod = api.get(container.pod()).filter(now -> now.uid().equals(container.podUid()));
-        if (pod.isEmpty()) {
+        if (pod.isEmpty() || pod.get().pod().state().finished()) {
             timeline.after(dice.between(10, 1_000), () -> endForgotten(container));
         } else if (pod.get().terminating()) {
             timeline.after(dice.between(10, 1_000), () -> endTerminating(pod.get()));

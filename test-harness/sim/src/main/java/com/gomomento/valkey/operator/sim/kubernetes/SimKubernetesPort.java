@@ -38,6 +38,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final ActionRunner runner;
     private final Dice dice;
     private final ApiClient client;
+    private final Nodes nodes;
 
     /** Creates the port for the operator process with this {@code life}. */
     public SimKubernetesPort(
@@ -50,6 +51,7 @@ public final class SimKubernetesPort implements KubernetesPort {
             WriteListener writes) {
         this.mirror = mirror;
         this.dice = dice;
+        this.nodes = api.nodes;
         this.client = new ApiClient(api, timeline, dice.split(), weather, life, writes);
         this.runner = new ActionRunner(client, mirror);
     }
@@ -127,7 +129,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         return new Present(
                 declaration(key, cluster),
                 mirror.catalog(),
-                view,
+                view.withSurroundings(nodes.surroundings()),
                 cluster.cluster().status());
     }
 

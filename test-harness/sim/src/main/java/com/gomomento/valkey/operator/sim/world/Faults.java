@@ -50,7 +50,7 @@ final class Faults {
         Dice dice = new Dice(happening.salt());
         switch (happening.kind()) {
             case KILL_SERVER, FREEZE_SERVER, DELETE_POD, EVICT_POD, CUT_LINK -> onServer(happening.kind(), dice);
-            case KILL_MACHINE, CUT_MACHINE -> onMachine(happening.kind(), dice);
+            case KILL_MACHINE, CUT_MACHINE, DRAIN_MACHINE, DELETE_NODE -> onMachine(happening.kind(), dice);
             case KILL_ALL_SERVERS, KILL_MAJORITY, KILL_SHARD -> onCluster(happening.kind(), dice);
             case CRASH_OPERATOR,
                     CRASH_IN_WRITE,
@@ -142,6 +142,15 @@ final class Faults {
         tell(kind + " " + machine);
         if (kind == Happening.Kind.KILL_MACHINE) {
             world.machines().killMachine(machine);
+            return;
+        }
+        if (kind == Happening.Kind.DRAIN_MACHINE) {
+            repairs.add(world.machines().drain(machine));
+            return;
+        }
+        if (kind == Happening.Kind.DELETE_NODE) {
+            lasting(dice, 60_000, 90_000, () -> world.machines().reconnect(machine));
+            world.machines().deleteNode(machine);
             return;
         }
         long millis = dice.between(1_000, 45_000);

@@ -98,7 +98,11 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** The user asks for other ACL users, perhaps with a rule that servers refuse, and corrects that later. */
         WISH_USERS,
         /** Somebody changes ACL users by hand, on a server or in the Secret. */
-        TAMPER_WITH_USERS
+        TAMPER_WITH_USERS,
+        /** A machine is cordoned, its pods are evicted as fast as their budgets allow, and it comes back when it is empty. */
+        DRAIN_MACHINE,
+        /** A Node is deleted while its servers run on. The garbage collector calls its pods Failed, and then deletes them. */
+        DELETE_NODE
     }
 
     @Override

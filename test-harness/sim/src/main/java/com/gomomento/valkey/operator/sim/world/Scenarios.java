@@ -18,8 +18,13 @@ import java.util.Set;
 public final class Scenarios {
 
     /** Kinds that were added later. They are drawn separately, so that older seeds keep their histories. */
-    private static final Set<Kind> ADDED =
-            EnumSet.of(Kind.BY_HAND, Kind.FALSE_ALARM, Kind.WISH_USERS, Kind.TAMPER_WITH_USERS);
+    private static final Set<Kind> ADDED = EnumSet.of(
+            Kind.BY_HAND,
+            Kind.FALSE_ALARM,
+            Kind.WISH_USERS,
+            Kind.TAMPER_WITH_USERS,
+            Kind.DRAIN_MACHINE,
+            Kind.DELETE_NODE);
 
     /** Kinds that matter only to full servers. */
     static final List<Kind> OF_MEMORY =

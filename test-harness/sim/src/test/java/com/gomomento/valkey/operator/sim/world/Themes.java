@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.sim.Dice;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -17,9 +18,13 @@ final class Themes {
 
     /** Runs the seeds from 1 on, none of which may fail. Returns the names of all that was counted. */
     static Set<String> run(int seeds, Happening.Kind... kinds) {
+        return run(seeds, seed -> draw(seed, List.of(kinds)));
+    }
+
+    static Set<String> run(int seeds, LongFunction<Scenario> worlds) {
         List<Course.Result> results = LongStream.rangeClosed(1, seeds)
                 .parallel()
-                .mapToObj(seed -> Course.run(draw(seed, List.of(kinds)), false))
+                .mapToObj(seed -> Course.run(worlds.apply(seed), false))
                 .toList();
         assertThat(results.stream()
                         .flatMap(result -> result.violation().stream()

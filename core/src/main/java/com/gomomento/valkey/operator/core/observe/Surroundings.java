@@ -1,0 +1,29 @@
+package com.gomomento.valkey.operator.core.observe;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What others do in Kubernetes that matters to a cluster.
+ *
+ * @param machines all Nodes by name; none if the operator may not read them
+ * @param otherBudgets names of other people's PodDisruptionBudgets that select pods of the cluster
+ * @param heldByFinalizer true if the cluster is being deleted, and Kubernetes leaves its objects alone until somebody's finalizer is gone
+ */
+public record Surroundings(Map<String, Machine> machines, List<String> otherBudgets, boolean heldByFinalizer) {
+
+    /** For adapters that know nothing of this. Then no member leaves its machine by itself. */
+    public static final Surroundings UNKNOWN = new Surroundings(Map.of(), List.of(), false);
+
+    /** Copies the collections, unless they are immutable. */
+    public Surroundings {
+        machines = Map.copyOf(machines);
+        otherBudgets = List.copyOf(otherBudgets);
+    }
+
+    /** Returns the machine that a pod was placed on, if it is known. */
+    public Optional<Machine> machineOf(PodView pod) {
+        return pod.machine().map(machines::get);
+    }
+}

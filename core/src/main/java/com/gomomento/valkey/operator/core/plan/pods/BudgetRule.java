@@ -1,0 +1,94 @@
+package com.gomomento.valkey.operator.core.plan.pods;
+
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Gap: the PodDisruptionBudget is missing, or allows another number of evictions than is safe.
+ *
+ * <p>Action: write it. It lets one pod go at a time, and none while a shard is not in order, has no replica, or is being moved.
+ *
+ * <p>Evidence: the members, and those that this plan creates.
+ *
+ * <p>Guard: it is written before new pods, which Kubernetes counts long before they have a copy.
+ *
+ * <p>Invariants: S3, S14.
+ */
+public final class BudgetRule implements Rule {
+
+    @Override
+    public void apply(Situation situation, Draft draft) {
+        int minAvailable = minAvailable(situation, draft);
+        if (!situation.cluster().kubernetes().minAvailable().equals(OptionalInt.of(minAvailable))) {
+            draft.act(new KubernetesAction.ApplyDisruptionBudget(minAvailable));
+        }
+    }
+
+    private static int minAvailable(Situation situation, Draft draft) {
+        int wished = situation.spec().members();
+        int surge = (int) draft.actions().stream()
+                .filter(action -> action instanceof KubernetesAction.CreateMember next && isSurge(next, situation))
+                .count();
+        int all = Math.max(wished, situation.members().size()) + surge;
+        // Without replicas the budget is closed at all times, because a drain evicts within milliseconds of its cordon.
+        if (surge > 0 || situation.spec().replicasPerShard() == 0 || isMovingAway(situation, draft)) {
+            return all;
+        }
+        if (!situation.hasBeenActive()) {
+            return wished - 1;
+        }
+        // While a shard is not in order, the budget lets no node go. Kubernetes counts a replacement as soon as its
+        // port is open, long before it has a copy.
+        boolean spare = situation.shards().values().stream()
+                .allMatch(shard -> shard.members().isEmpty()
+                        || (!shard.wanted() && shard.standing().isEmpty())
+                        || shard.isBlocked(situation)
+                        || ViewAgreement.inOrder(shard, situation)
+                        || hasSpare(shard, situation));
+        // Counts the pods that Kubernetes can count as healthy. This includes pods that are about to be removed, but
+        // no pod that can't start or become Ready.
+        int there = (int) situation.members().values().stream()
+                .filter(member -> !member.lost() && !member.neverReady() && !situation.blocked(member))
+                .count();
+        return spare ? Math.max(there, 1) - 1 : all;
+    }
+
+    private static boolean isSurge(KubernetesAction.CreateMember next, Situation situation) {
+        return !situation.members().containsKey(next.name())
+                && next.replaces()
+                        .map(old -> situation.members().get(old))
+                        .filter(Member::live)
+                        .isPresent();
+    }
+
+    /** True if the operator empties a machine by itself. If it can't, an eviction is the second best way. */
+    private static boolean isMovingAway(Situation situation, Draft draft) {
+        return situation.live().stream()
+                        .anyMatch(member -> situation.inputs().notice(member).isPresent())
+                && situation.members().values().stream().noneMatch(situation::blocked)
+                && situation.ledger().doubt().isEmpty()
+                && draft.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.INPUT);
+    }
+
+    /** True if a shard lacks only pods that can't start, and two or more members hold its data. */
+    private static boolean hasSpare(Shard shard, Situation situation) {
+        List<Member> able = shard.standing().stream()
+                .filter(member -> !situation.blocked(member))
+                .toList();
+        return able.size() > 1
+                && able.size() < shard.standing().size()
+                && shard.owner()
+                        .filter(owner -> ViewAgreement.slotsAgreed(owner, situation)
+                                && able.stream()
+                                        .allMatch(member -> ViewAgreement.acceptedByAll(member, owner, situation)))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,82 @@
+package com.gomomento.valkey.operator.sim.kubernetes;
+
+import com.gomomento.valkey.operator.core.observe.Machine;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.sim.Timeline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The Node objects of the machines, which have no zones, and those who drain them. Operators see Nodes without a delay. */
+final class Nodes {
+
+    private static final long EVICT_AGAIN_MILLIS = 150;
+
+    private final Set<String> cordoned = new TreeSet<>();
+
+    /** Operators see no Nodes before the first drain. So the other worlds show that they do without that right. */
+    private Supplier<List<String>> names = List::of;
+
+    Surroundings surroundings() {
+        return new Surroundings(
+                names.get().stream()
+                        .collect(Collectors.toMap(
+                                name -> name,
+                                name -> new Machine(
+                                        Map.of(),
+                                        cordoned.contains(name) ? List.of(Machine.Taint.CORDON) : List.of()))),
+                List.of(),
+                false);
+    }
+
+    /** True if the scheduler may put the pod on this machine. */
+    boolean admits(String machine, Stored pod) {
+        return !cordoned.contains(machine)
+                && !List.of(pod.pod()
+                                .annotations()
+                                .getOrDefault(Markers.AVOIDS, "")
+                                .split(" "))
+                        .contains(machine);
+    }
+
+    /** Begins a drain, and returns what calls it off. */
+    Runnable drain(String machine, Machines machines, ApiServer api, Timeline timeline) {
+        names = machines::up;
+        if (cordoned.add(machine)) {
+            evict(machine, machines, api, timeline);
+        }
+        return () -> cordoned.remove(machine);
+    }
+
+    private void evict(String machine, Machines machines, ApiServer api, Timeline timeline) {
+        if (machines.podsOf(machine).isEmpty()) {
+            cordoned.remove(machine);
+        }
+        if (!cordoned.contains(machine)) {
+            return;
+        }
+        for (Stored pod : machines.podsOf(machine)) {
+            if (!pod.terminating() && (!isHealthy(pod) || hasSpare(pod.owner().orElse(""), api))) {
+                api.delete(pod.key(), 30);
+            }
+        }
+        timeline.after(EVICT_AGAIN_MILLIS, () -> evict(machine, machines, api, timeline));
+    }
+
+    private static boolean hasSpare(String cluster, ApiServer api) {
+        long healthy = api.list(Kind.POD).stream()
+                .filter(pod -> pod.ownedBy(cluster) && isHealthy(pod))
+                .count();
+        return api.list(Kind.DISRUPTION_BUDGET).stream()
+                .filter(budget -> budget.ownedBy(cluster))
+                .allMatch(budget -> budget.content() instanceof Content.DisruptionBudget(int least) && healthy > least);
+    }
+
+    private static boolean isHealthy(Stored pod) {
+        return pod.pod().state().ready() && !pod.terminating();
+    }
+}

@@ -220,6 +220,9 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: "self.matches('^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$')"
+                            message: it may have only letters and digits, with '-', '_' or '.' between them, such as eu-west-1a
                     zoneSpread:
                       type: string
                       description: >-
@@ -233,17 +236,33 @@ spec:
                       additionalProperties:
                         type: string
                         maxLength: 63
+                        x-kubernetes-validations:
+                          - rule: "self.matches('^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$')"
+                            message: it may have only letters and digits, with '-', '_' or '.' between them, such as cache
+                      x-kubernetes-validations:
+                        - rule: "self.all(key, key.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))"
+                          message: a key may have up to 63 letters, digits, '-', '_' and '.' after an optional DNS name and '/', such as example.com/pool
                     tolerations:
                       type: array
                       description: Taints that members tolerate, as in the spec of a pod.
                       maxItems: 64
                       items:
                         type: object
+                        x-kubernetes-validations:
+                          - rule: "has(self.key) && self.key != '' || has(self.operator) && self.operator == 'Exists'"
+                            message: without a key, operator must be Exists
+                          - rule: "!has(self.operator) || self.operator != 'Exists' || !has(self.value) || self.value == ''"
+                            message: with the operator Exists, value must be left out
+                          - rule: "!has(self.tolerationSeconds) || has(self.effect) && self.effect == 'NoExecute'"
+                            message: with tolerationSeconds, effect must be NoExecute
                         properties:
                           key:
                             type: string
                             description: Key of the taint. If it is not set, every key matches.
                             maxLength: 316
+                            x-kubernetes-validations:
+                              - rule: "self == '' || self.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$')"
+                                message: a key may have up to 63 letters, digits, '-', '_' and '.' after an optional DNS name and '/', such as example.com/pool
                           operator:
                             type: string
                             description: How the taint is compared. Exists ignores its value.
@@ -252,6 +271,9 @@ spec:
                             type: string
                             description: Value of the taint, for the operator Equal.
                             maxLength: 63
+                            x-kubernetes-validations:
+                              - rule: "self.matches('^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$')"
+                                message: it may have only letters and digits, with '-', '_' or '.' between them, such as cache
                           effect:
                             type: string
                             description: Effect of the taint. If it is not set, every effect matches.

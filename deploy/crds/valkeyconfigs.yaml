@@ -58,16 +58,8 @@ spec:
                   description: CPU and memory of each member, both as request and as limit. Both are required, here or in a base.
                   properties:
                     cpu:
-                      description: Cores, such as 500m or 2.
-                      x-kubernetes-int-or-string: true
-                      maxLength: 32
-                      x-kubernetes-validations:
-                        - rule: >-
-                            type(self) == int ? self > 0
-                            : isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                          messageExpression: >-
-                            'cpu is \'' + string(self) + '\', allowed is a quantity above 0, such as 500m or 2'
-                          message: cpu must be a quantity above 0, such as 500m or 2
+                      description: Cores, from 1m to 4096, such as 500m, 0.5 or 2.
+                      x-kubernetes-preserve-unknown-fields: true
                     memory:
                       description: Bytes, such as 512Mi or 4Gi; 16Mi or more.
                       x-kubernetes-int-or-string: true
@@ -82,29 +74,13 @@ spec:
                 valkey:
                   type: object
                   description: >-
-                    Server directives as in valkey.conf, such as maxmemory-policy. If maxmemory is not set, it is 70 % of the
+                    Server directives as in valkey.conf, each as a name and its value. If maxmemory is not set, it is 70 % of the
                     member's memory.
                   maxProperties: 256
+                  # YAML reads yes as a boolean, and a schema can allow that beside text only by naming no type. Rules of a
+                  # schema can't see such values, so the ValidatingAdmissionPolicy in operator.yaml checks them.
                   additionalProperties:
-                    x-kubernetes-int-or-string: true
-                    maxLength: 1024
-                  x-kubernetes-validations:
-                    - rule: self.all(name, name.matches('^[A-Za-z0-9-]+$'))
-                      messageExpression: >-
-                        'valkey has a directive \'' + self.filter(name, !name.matches('^[A-Za-z0-9-]+$'))[0]
-                        + '\', but the name of a directive may contain only letters, digits and \'-\''
-                      message: the name of a directive may contain only letters, digits and '-'
-                    - rule: >-
-                        self.all(name, !name.matches('(?i)^(bind|port|protected-mode|daemonize|supervised|pidfile|dir|logfile|cluster-allow-replica-migration|cluster-config-file|cluster-enabled|cluster-port|cluster-preferred-endpoint-type|replicaof|slaveof|aclfile|user|requirepass|primaryauth|primaryuser|masterauth|masteruser|rename-command|include|tls-.*|cluster-announce-.*)$'))
-                      messageExpression: >-
-                        'valkey sets \'' + self.filter(name, name.matches('(?i)^(bind|port|protected-mode|daemonize|supervised|pidfile|dir|logfile|cluster-allow-replica-migration|cluster-config-file|cluster-enabled|cluster-port|cluster-preferred-endpoint-type|replicaof|slaveof|aclfile|user|requirepass|primaryauth|primaryuser|masterauth|masteruser|rename-command|include|tls-.*|cluster-announce-.*)$'))[0]
-                        + '\', but only the operator may set it'
-                      message: valkey sets a directive that only the operator may set
-                    - rule: self.all(name, !string(self[name]).matches('[\\x00-\\x1f\\x7f-\\x9f]'))
-                      messageExpression: >-
-                        'valkey sets \'' + self.filter(name, string(self[name]).matches('[\\x00-\\x1f\\x7f-\\x9f]'))[0]
-                        + '\' to a value with a line break or another control character, but a value must be one line of text'
-                      message: a value has a line break or another control character, but a value must be one line of text
+                    x-kubernetes-preserve-unknown-fields: true
                 acl:
                   type: array
                   description: >-

@@ -3,21 +3,21 @@ rule: Resources are quantities above nothing, given as text or as a number.
 accepted:
   - spec: {resources: {cpu: 500m, memory: 1Gi}}
   - spec: {resources: {cpu: 2, memory: 1073741824}}
-  - spec: {resources: {cpu: "0.1", memory: 16Mi}}
+  - spec: {resources: {cpu: 0.1, memory: 16Mi}}
   - spec: {resources: {memory: "129e6"}}
 refused:
-  - spec: {resources: {cpu: "0"}}
-    field: spec.resources.cpu
-    because: cpu is '0', allowed is a quantity above 0, such as 500m or 2
+  - spec: {resources: {cpu: 100u}}
+    field: ""
+    because: cpu is '100u', allowed is a quantity from 1m to 4096, such as 500m or 2
   - spec: {resources: {cpu: 0}}
-    field: spec.resources.cpu
-    because: cpu is '0', allowed is a quantity above 0, such as 500m or 2
+    field: ""
+    because: cpu is '0', allowed is a quantity from 1m to 4096, such as 500m or 2
   - spec: {resources: {cpu: -1}}
-    field: spec.resources.cpu
-    because: cpu is '-1', allowed is a quantity above 0, such as 500m or 2
+    field: ""
+    because: cpu is '-1', allowed is a quantity from 1m to 4096, such as 500m or 2
   - spec: {resources: {cpu: two}}
-    field: spec.resources.cpu
-    because: cpu is 'two', allowed is a quantity above 0, such as 500m or 2
+    field: ""
+    because: cpu is 'two', allowed is a quantity from 1m to 4096, such as 500m or 2
   - spec: {resources: {memory: 512m}}
     field: spec.resources.memory
     because: memory is '512m', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi

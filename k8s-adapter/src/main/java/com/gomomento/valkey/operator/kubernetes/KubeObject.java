@@ -120,7 +120,7 @@ record KubeObject(Map<String, Object> fields) {
     }
 
     /** True for null, false and an empty map or list, because the API server leaves those out. */
-    private static boolean isAbsentOrEmpty(Object wanted) {
+    static boolean isAbsentOrEmpty(Object wanted) {
         return wanted == null
                 || wanted.equals(false)
                 || (wanted instanceof Map<?, ?> map && map.isEmpty())

@@ -309,6 +309,13 @@ final class OwnedWriter {
         }
         mirror.of(kind).written(reply.body(), System.nanoTime());
         if (!reply.body().has(withoutGuards(asked))) {
+            if (asked.get("status") instanceof Map<?, ?> status
+                    && status.entrySet().stream()
+                            .anyMatch(field -> !KubeObject.isAbsentOrEmpty(field.getValue())
+                                    && !reply.body().at("status").has(String.valueOf(field.getKey())))) {
+                // The API server drops the fields that its schema lacks.
+                return new ActionResult.Rejected(OLD_CRDS);
+            }
             return new ActionResult.Rejected(kind.kind() + " " + name.name()
                     + " did not keep the change; an admission webhook may have undone it");
         }

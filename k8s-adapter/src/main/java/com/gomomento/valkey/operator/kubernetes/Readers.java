@@ -82,12 +82,13 @@ final class Readers {
         Decoded<ClusterDeclaration> declaration = ResourceDecoder.cluster(resource);
         if (declaration instanceof Decoded.Usable<ClusterDeclaration>(ClusterDeclaration read)) {
             declaration = new Decoded.Usable<>(read.withSurroundings(
-                    object.metadata()
-                            .at("annotations")
-                            .text(ClusterDeclaration.ROTATE)
-                            .orElse("")
-                            .strip(),
-                    DnsDomain.OWN));
+                            object.metadata()
+                                    .at("annotations")
+                                    .text(ClusterDeclaration.ROTATE)
+                                    .orElse("")
+                                    .strip(),
+                            DnsDomain.OWN)
+                    .withRequests(object.metadata().texts("annotations")));
         }
         return new ClusterSeen(
                 declaration,

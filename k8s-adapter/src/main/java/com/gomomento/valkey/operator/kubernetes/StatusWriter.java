@@ -8,11 +8,14 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatu
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Writes statuses through the status subresource, so that a write can't change the spec.
@@ -27,6 +30,9 @@ final class StatusWriter {
     /** After 3 failed attempts somebody else is writing all the time. The next reconcile round comes soon enough. */
     private static final int ATTEMPTS = 3;
 
+    private static final Duration AFTER_PRUNING = Duration.ofSeconds(15);
+
+    private final Map<String, Instant> prunedAt = new ConcurrentHashMap<>();
     private final OwnedWriter writer;
     private final Mirror mirror;
     private final InstantSource clock;
@@ -38,10 +44,33 @@ final class StatusWriter {
     }
 
     /**
+     * Writes the status. If old CRDs drop a part of it, it never equals the wanted one. Then the message says so, and the next write waits.
+     */
+    ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+        Instant now = clock.instant();
+        prunedAt.values().removeIf(at -> at.plus(AFTER_PRUNING).isBefore(now));
+        if (prunedAt.containsKey(owner.uid()) && status.loss().equals(observed.flatMap(ClusterStatus::loss))) {
+            return new ActionResult.AlreadyDone();
+        }
+        ActionResult result = write(owner, observed, status);
+        if (result.equals(new ActionResult.Rejected(OwnedWriter.OLD_CRDS))) {
+            prunedAt.put(owner.uid(), now);
+            String message = OwnedWriter.OLD_CRDS + (status.message().isEmpty() ? "" : "; " + status.message());
+            writer.merge(
+                    ResourceKind.CLUSTER,
+                    ObjectName.of(owner.key()),
+                    STATUS,
+                    new TreeMap<>(),
+                    Map.of("status", Map.of("message", message)));
+        }
+        return result;
+    }
+
+    /**
      * Writes the status if the published one is still {@code observed}. If the API server refuses because the object
      * has changed, reads it again and retries. Usually only the user's spec has changed.
      */
-    ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+    private ActionResult write(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         ObjectName name = ObjectName.of(owner.key());
         Optional<Cached<Readers.ClusterSeen>> current = known(owner);
         ActionResult last = gone(ResourceKind.CLUSTER, name);

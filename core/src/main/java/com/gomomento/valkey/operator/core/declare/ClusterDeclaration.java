@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * One ValkeyCluster: the spec as its user wrote it, and some metadata and status.
@@ -36,6 +37,7 @@ import java.util.SortedMap;
  * @param tls the rest of {@code spec.tls}; counts only with {@code tlsSecret}
  * @param rotation the annotation {@link #ROTATE}; empty without it
  * @param dnsDomain of the Kubernetes that it is in
+ * @param requests its annotations with the operator's prefix
  */
 public record ClusterDeclaration(
         ClusterKey key,
@@ -56,7 +58,8 @@ public record ClusterDeclaration(
         boolean paused,
         Tls tls,
         String rotation,
-        String dnsDomain) {
+        String dnsDomain,
+        SortedMap<String, String> requests) {
 
     /** Annotation: each new value asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
@@ -65,10 +68,55 @@ public record ClusterDeclaration(
     public ClusterDeclaration {
         Check.notBlank("uid", uid);
         acl = List.copyOf(acl);
+        requests = Check.sortedCopy(requests);
         zones = List.copyOf(zones);
         nodeSelector = Check.sortedCopy(nodeSelector);
         tolerations = List.copyOf(tolerations);
         podAnnotations = Check.sortedCopy(podAnnotations);
+    }
+
+    /** Creates a declaration without further annotations. */
+    public ClusterDeclaration(
+            ClusterKey key,
+            String uid,
+            long generation,
+            boolean deleting,
+            Optional<Instant> formedAt,
+            String configRef,
+            int shards,
+            int replicasPerShard,
+            List<UserDeclaration> acl,
+            Optional<String> tlsSecret,
+            List<String> zones,
+            Optional<ZoneSpread> zoneSpread,
+            SortedMap<String, String> nodeSelector,
+            List<Toleration> tolerations,
+            SortedMap<String, String> podAnnotations,
+            boolean paused,
+            Tls tls,
+            String rotation,
+            String dnsDomain) {
+        this(
+                key,
+                uid,
+                generation,
+                deleting,
+                formedAt,
+                configRef,
+                shards,
+                replicasPerShard,
+                acl,
+                tlsSecret,
+                zones,
+                zoneSpread,
+                nodeSelector,
+                tolerations,
+                podAnnotations,
+                paused,
+                tls,
+                rotation,
+                dnsDomain,
+                new TreeMap<>());
     }
 
     /** Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords. */
@@ -135,12 +183,19 @@ public record ClusterDeclaration(
 
     /** Returns a copy with this {@code status.formedAt}. */
     public ClusterDeclaration withFormedAt(Instant at) {
-        return with(Optional.of(at), rotation, dnsDomain);
+        return with(Optional.of(at), rotation, dnsDomain, requests);
     }
 
     /** Returns a copy with what neither spec nor status say. */
     public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
-        return with(formedAt, otherRotation, otherDomain);
+        return with(formedAt, otherRotation, otherDomain, requests);
+    }
+
+    /** Returns a copy with those of these annotations that have the operator's prefix. */
+    public ClusterDeclaration withRequests(Map<String, String> annotations) {
+        SortedMap<String, String> ours = new TreeMap<>(annotations);
+        ours.keySet().removeIf(name -> !name.startsWith(SpecResolver.RESERVED_PREFIX));
+        return with(formedAt, rotation, dnsDomain, ours);
     }
 
     /** Returns how clients reach the cluster, given this fingerprint of its TLS Secret. */
@@ -153,7 +208,11 @@ public record ClusterDeclaration(
         return endpoint(Optional.empty()).host(key);
     }
 
-    private ClusterDeclaration with(Optional<Instant> formed, String otherRotation, String otherDomain) {
+    private ClusterDeclaration with(
+            Optional<Instant> formed,
+            String otherRotation,
+            String otherDomain,
+            SortedMap<String, String> otherRequests) {
         return new ClusterDeclaration(
                 key,
                 uid,
@@ -173,6 +232,7 @@ public record ClusterDeclaration(
                 paused,
                 tls,
                 otherRotation,
-                otherDomain);
+                otherDomain,
+                otherRequests);
     }
 }

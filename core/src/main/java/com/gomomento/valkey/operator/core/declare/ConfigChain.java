@@ -1,10 +1,11 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.directive.Directive;
+import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,7 +19,7 @@ import java.util.function.Function;
  * @param imageRef the nearest value
  * @param cpu the nearest value
  * @param memory the nearest value
- * @param directives merged, by lower-case name, because the server ignores the case of names
+ * @param directives merged, by {@link Directive#nameOf}
  * @param acl the nearest list of users; lists are not merged, so that a ValkeyConfig can drop users of its base
  */
 record ConfigChain(
@@ -94,10 +95,12 @@ record ConfigChain(
             String name, Catalog.Config config, Problems problems) {
         TreeMap<String, Sourced<String>> own = new TreeMap<>();
         config.directives().forEach((directive, value) -> {
-            String lower = directive.toLowerCase(Locale.ROOT);
-            if (own.put(lower, new Sourced<>(value.strip(), name)) != null) {
-                problems.add("valkey of ValkeyConfig '" + name + "' sets '" + lower
-                        + "' twice, in different cases, but the server ignores case");
+            String known = Directive.nameOf(directive);
+            String text = value.length() > SpecResolver.LONGEST_VALUE ? value : Spelling.forFile(known, value);
+            Sourced<String> twin = own.put(known, new Sourced<>(text, name));
+            if (twin != null && !twin.value().equals(text)) {
+                problems.add("valkey of ValkeyConfig '" + name + "' sets '" + known
+                        + "' twice, under different names or spellings; remove one");
             }
         });
         return own;

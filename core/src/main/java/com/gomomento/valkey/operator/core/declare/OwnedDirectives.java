@@ -2,12 +2,13 @@ package com.gomomento.valkey.operator.core.declare;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * The server directives that only the operator may set. The operator relies on them: they decide where the server
- * listens, stores data and logs, and how members find, trust and follow each other. The schema of ValkeyConfig refuses
+ * listens, stores data and logs, and how members find, trust and follow each other. An admission policy refuses
  * the same directives.
  */
 public final class OwnedDirectives {
@@ -46,6 +47,10 @@ public final class OwnedDirectives {
 
     /** Prefixes of names, in lower case. */
     public static final List<String> PREFIXES = List.of("tls-", "cluster-announce-");
+
+    /** Those of {@link #NAMES} that are overridden and not refused, because v0.6 did so and its manifests have to apply. */
+    public static final Set<String> IGNORED =
+            Set.of("aclfile", "bind", "cluster-config-file", "cluster-enabled", "dir", "port", "protected-mode");
 
     private OwnedDirectives() {}
 

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.declare.ConfigChain.Sourced;
+import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
@@ -11,6 +12,8 @@ import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,10 +37,15 @@ public final class SpecResolver {
     /** With less memory, the container of a valkey-server can't even start. */
     private static final long LEAST_MEMORY_BYTES = 16L << 20;
 
+    private static final BigDecimal LEAST_CPU = new BigDecimal("0.001");
+    private static final BigDecimal MOST_CPU = BigDecimal.valueOf(4096);
     private static final ServerVersion OLDEST = new ServerVersion(8, 0, 0);
-    private static final ServerVersion FIRST_TOO_NEW = new ServerVersion(9, 2, 0);
+    private static final ServerVersion FIRST_TOO_NEW = new ServerVersion(10, 0, 0);
     private static final Pattern CLUSTER_NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
-    private static final Pattern DIRECTIVE = Pattern.compile("[a-z0-9-]+");
+    private static final Pattern DIRECTIVE = Pattern.compile("[a-z0-9._-]{1,128}");
+
+    /** In characters. */
+    static final int LONGEST_VALUE = 1024;
 
     private final ClusterDeclaration declaration;
     private final Catalog catalog;
@@ -128,7 +136,14 @@ public final class SpecResolver {
         if (image.isEmpty() || version.isEmpty() || resources.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new ServerSpec(image.get().reference(), version.get(), resources.get(), directives));
+        return Optional.of(new ServerSpec(
+                image.get().reference(),
+                version.get(),
+                resources.get(),
+                directives,
+                chain.directives().keySet().stream()
+                        .filter(OwnedDirectives.IGNORED::contains)
+                        .toList()));
     }
 
     private Optional<Catalog.Image> image(ConfigChain chain) {
@@ -158,7 +173,7 @@ public final class SpecResolver {
         if (version.isEmpty()) {
             problems.add("version of ValkeyImage '"
                     + chain.imageRef().map(Sourced::value).orElse("") + "' is '" + image.version()
-                    + "', allowed is 8.0 to 9.1, as major.minor or major.minor.patch");
+                    + "', allowed is 8.0 to 9.x, as major.minor or major.minor.patch");
         }
         return version;
     }
@@ -184,11 +199,11 @@ public final class SpecResolver {
 
     private boolean isCpu(Sourced<String> cpu) {
         boolean usable = Quantity.parse(cpu.value())
-                .filter(amount -> amount.compareTo(BigDecimal.ZERO) > 0)
+                .filter(amount -> amount.compareTo(LEAST_CPU) >= 0 && amount.compareTo(MOST_CPU) <= 0)
                 .isPresent();
         if (!usable) {
             problems.add("resources.cpu of " + cpu.where() + " is '" + cpu.value()
-                    + "', allowed is a quantity above 0, such as 500m or 2");
+                    + "', allowed is a quantity from 1m to 4096, such as 500m or 2");
         }
         return usable;
     }
@@ -197,29 +212,42 @@ public final class SpecResolver {
         Optional<Long> bytes = Quantity.parseBytes(memory.value()).filter(amount -> amount >= LEAST_MEMORY_BYTES);
         if (bytes.isEmpty()) {
             problems.add("resources.memory of " + memory.where() + " is '" + memory.value()
-                    + "', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi");
+                    + (isHuge(memory.value())
+                            ? "', allowed is up to 7Ei"
+                            : "', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi"));
         }
         return bytes;
     }
 
+    private static boolean isHuge(String memory) {
+        return Quantity.parse(memory).isPresent() && Quantity.parseBytes(memory).isEmpty();
+    }
+
     private SortedMap<String, String> directives(ConfigChain chain) {
         TreeMap<String, String> usable = new TreeMap<>();
+        SortedMap<String, List<String>> owned = new TreeMap<>();
         chain.directives().forEach((name, directive) -> {
             if (!DIRECTIVE.matcher(name).matches()) {
                 problems.add("valkey of " + directive.where() + " has directive '" + name.replaceAll("\\p{Cntrl}", "?")
-                        + "', but the name of a directive may contain only letters, digits and '-'");
+                        + "', but the name of a directive may contain only letters, digits, '-', '_' and '.'");
             } else if (OwnedDirectives.owns(name)) {
-                problems.add(
-                        "valkey of " + directive.where() + " sets '" + name + "', but only the operator may set it");
+                if (!OwnedDirectives.IGNORED.contains(name)) {
+                    owned.computeIfAbsent(directive.where(), _ -> new ArrayList<>())
+                            .add(name);
+                }
+            } else if (directive.value().length() > LONGEST_VALUE) {
+                problems.add("valkey of " + directive.where() + " sets '" + name + "' to more than " + LONGEST_VALUE
+                        + " characters");
             } else if (directive.value().chars().anyMatch(Character::isISOControl)) {
                 problems.add(
                         "valkey of " + directive.where() + " sets '" + name
                                 + "' to a value with a line break or another control character, but a value must be one line of text");
             } else {
-                // The server refuses a directive without an argument, so write an empty value as "".
-                usable.put(name, directive.value().isBlank() ? "\"\"" : directive.value());
+                usable.put(name, directive.value());
             }
         });
+        owned.forEach((where, names) -> problems.add(
+                "valkey of " + where + " sets '" + String.join("', '", names) + "', but only the operator may set it"));
         return Check.sortedCopy(usable);
     }
 
@@ -230,7 +258,7 @@ public final class SpecResolver {
         }
         long bytes = MemorySize.parseBytes(maxmemory.value()).orElse(-1L);
         if (bytes < 1 || bytes > resources.memoryBytes()) {
-            problems.add("maxmemory of " + maxmemory.where() + " is '" + maxmemory.value()
+            problems.add("maxmemory of " + maxmemory.where() + " is '" + Spelling.forCommand(maxmemory.value())
                     + "', allowed is 1 byte to resources.memory (" + resources.memory() + " = "
                     + resources.memoryBytes()
                     + " bytes); the largest safe value is "

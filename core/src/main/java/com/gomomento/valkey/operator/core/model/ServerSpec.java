@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.model;
 
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -9,13 +10,23 @@ import java.util.SortedMap;
  * @param version version of the valkey-server in the image
  * @param resources CPU and memory of each member
  * @param directives directives of the ValkeyConfig and its bases, merged; contains none that only the operator may set
+ * @param ignored names of the user's directives that the operator overrides
  */
 public record ServerSpec(
-        String image, ServerVersion version, Resources resources, SortedMap<String, String> directives) {
+        String image,
+        ServerVersion version,
+        Resources resources,
+        SortedMap<String, String> directives,
+        List<String> ignored) {
 
     /** Copies the directives. */
     public ServerSpec {
         Check.notBlank("image", image);
         directives = Check.sortedCopy(directives);
+    }
+
+    /** Creates a server of which no directive is ignored. */
+    public ServerSpec(String image, ServerVersion version, Resources resources, SortedMap<String, String> directives) {
+        this(image, version, resources, directives, List.of());
     }
 }

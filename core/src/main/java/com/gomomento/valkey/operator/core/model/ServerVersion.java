@@ -30,6 +30,11 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
                 parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3)));
     }
 
+    /** Returns the version without its patch, such as {@code 9.1}. */
+    public String release() {
+        return major + "." + minor;
+    }
+
     @Override
     public int compareTo(ServerVersion other) {
         return ORDER.compare(this, other);

@@ -33,6 +33,7 @@ import com.gomomento.valkey.operator.core.plan.primaries.TakeoverRule;
 import com.gomomento.valkey.operator.core.plan.resources.ResizeRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
 import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
 import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -41,6 +42,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.slots.ClaimRule;
 import com.gomomento.valkey.operator.core.plan.slots.OpenSlotsRule;
 import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
+import com.gomomento.valkey.operator.core.plan.status.Advice;
 import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
@@ -51,6 +53,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +69,9 @@ public final class Planner {
     private static final Duration PAUSED_POLL = Duration.ofSeconds(2);
 
     private static final Duration HALTED_POLL = Duration.ofSeconds(30);
+
+    /** More would not fit into a condition if each had a value of the greatest length. */
+    private static final int MOST_FAULTS = 20;
 
     private static final List<Rule> RULES = List.of(
             new SharedObjectsRule(),
@@ -185,11 +192,11 @@ public final class Planner {
             Optional<ClusterStatus> published,
             Ledger remembered,
             Instant now) {
-        Ledger ledger = remembered.of(declaration.uid(), now);
+        Optional<String> inputProblem = inputProblem(declaration, resolution, observation);
+        Ledger ledger = withoutOldRefusals(remembered.of(declaration.uid(), now), resolution, inputProblem);
         Draft draft = new Draft(declaration.key(), ledger, now, QUIET_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
         observation.access().warnings().forEach(draft::tellOnce);
-        Optional<String> inputProblem = inputProblem(declaration, resolution, observation);
         Optional<ClusterSpec> usable = switch (resolution) {
             case Resolution.Resolved(ClusterSpec spec) when inputProblem.isEmpty() -> Optional.of(spec);
             // Repair goes on with the last usable spec. Nothing of the unusable one takes effect (invariant S16).
@@ -197,6 +204,7 @@ public final class Planner {
             case Resolution.Unusable ignored -> ledger.lastGood();
         };
         inputProblem.ifPresent(problem -> draft.because(Reason.Kind.INPUT, problem));
+        usable.ifPresent(spec -> Advice.note(spec, observation, draft));
         Optional<ClusterSpec> earlier = usable.isEmpty() ? SpecFromPods.of(declaration, observation) : Optional.empty();
         if (usable.isEmpty() && earlier.isEmpty()) {
             ClusterStatus status = StatusWriter.unresolved(
@@ -237,6 +245,23 @@ public final class Planner {
         return new Explanation(plan, draft.parts());
     }
 
+    /** What was refused of an earlier spec is neither told under a new one nor delays it. */
+    private static Ledger withoutOldRefusals(Ledger ledger, Resolution resolution, Optional<String> inputProblem) {
+        boolean changed = !ledger.refusals().isEmpty()
+                && inputProblem.isEmpty()
+                && resolution instanceof Resolution.Resolved(ClusterSpec spec)
+                && ledger.lastGood()
+                        .filter(old -> old.generation() != spec.generation()
+                                || !ServerConfig.template(old).equals(ServerConfig.template(spec)))
+                        .isPresent();
+        if (!changed) {
+            return ledger;
+        }
+        SortedMap<String, Ledger.Refusal> unanswered = new TreeMap<>(ledger.refusals());
+        unanswered.values().removeIf(Ledger.Refusal::definite);
+        return ledger.withResults(unanswered, ledger.pending(), ledger.directives());
+    }
+
     private static void apply(List<Rule> rules, boolean declared, boolean valid, Situation situation, Draft draft) {
         boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
         rules.stream()
@@ -262,7 +287,13 @@ public final class Planner {
             ClusterDeclaration declaration, Resolution resolution, Observation observation) {
         Optional<String> ofSpec = switch (resolution) {
             case Resolution.Resolved(ClusterSpec spec) ->
-                unusableUser(spec).or(() -> MemoryRisk.refusal(spec, declaration, observation));
+                Stream.concat(
+                                unusableUser(spec)
+                                        .or(() -> MemoryRisk.refusal(spec, declaration, observation))
+                                        .stream(),
+                                DirectiveFaults.of(spec, observation).refused().stream()
+                                        .limit(MOST_FAULTS))
+                        .reduce((first, second) -> first + "; " + second);
             case Resolution.Unusable(String sentence) -> Optional.of(sentence);
         };
         Optional<String> ofTls = observation

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -301,7 +302,7 @@ public final class ServerConfig {
      */
     public static SortedSet<String> usersDirectives(PodView pod, Optional<ClusterSpec> known) {
         return new TreeSet<>(Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES))
-                .map(text -> Directives.parse(text).values())
+                .map(text -> Directives.read(text).values())
                 .or(() -> known.map(spec -> spec.server().directives()))
                 .orElseGet(TreeMap::new)
                 .keySet());
@@ -372,11 +373,11 @@ public final class ServerConfig {
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 
-    /** True if the user keeps replicas from standing for election by themselves. The directive has two names. */
+    /** True if the user keeps replicas from standing for election by themselves.  */
     public static boolean forbidsElections(ClusterSpec spec) {
-        SortedMap<String, String> users = spec.server().directives();
-        return Stream.of("cluster-replica-no-failover", "cluster-slave-no-failover")
-                .anyMatch(name -> "yes".equalsIgnoreCase(users.get(name)));
+        return spec.server().directives().entrySet().stream()
+                .anyMatch(set -> Directive.nameOf(set.getKey()).equals("cluster-replica-no-failover")
+                        && set.getValue().equalsIgnoreCase("yes"));
     }
 
     /** Returns the time after which a server holds another one failed. */

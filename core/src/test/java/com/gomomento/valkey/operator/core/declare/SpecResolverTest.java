@@ -137,13 +137,13 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7.2.5", "9.2.0", "10.0.0", "9.2", "9", "latest", "9.1.2.3"})
+    @ValueSource(strings = {"7.2.5", "10.0.0", "9", "latest", "9.1.2.3"})
     void refusesOtherServers(String version) {
         world.image("valkey-9-1", "docker.io/valkey/valkey:x", version);
 
         assertThat(sentence())
                 .isEqualTo("version of ValkeyImage 'valkey-9-1' is '" + version
-                        + "', allowed is 8.0 to 9.1, as major.minor or major.minor.patch");
+                        + "', allowed is 8.0 to 9.x, as major.minor or major.minor.patch");
     }
 
     @Test
@@ -157,17 +157,17 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "-1", "two", "1Kx", "1e", "500 m"})
+    @ValueSource(strings = {"0", "-1", "two", "1Kx", "100u", "1e30", "1e", "500 m"})
     void refusesACpuThatIsNoAmountAboveZero(String cpu) {
         world.config("production", "", "valkey-9-1", cpu, "1Gi", Map.of());
 
         assertThat(sentence())
                 .isEqualTo("resources.cpu of ValkeyConfig 'production' is '" + cpu
-                        + "', allowed is a quantity above 0, such as 500m or 2");
+                        + "', allowed is a quantity from 1m to 4096, such as 500m or 2");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "15Mi", "512m", "1gb", "-1Gi", "99999999E"})
+    @ValueSource(strings = {"0", "15Mi", "512m", "1gb", "-1Gi"})
     void refusesAMemoryThatNoServerRunsIn(String memory) {
         world.config("production", "", "valkey-9-1", "1", memory, Map.of());
 
@@ -177,7 +177,7 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"100mb", "1gb", "1GB", "1g", "1073741824", "1k"})
+    @ValueSource(strings = {"100mb", "1gb", "1g", "1073741824", "1k"})
     void acceptsAMaxmemoryWithinTheMemory(String maxmemory) {
         world.directives(Map.of("maxmemory", maxmemory));
 
@@ -185,7 +185,7 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1025mb", "2gb", "1073741825", "0", "-1", "75%", "1Gi", "9999999999999999999gb", ""})
+    @ValueSource(strings = {"1025mb", "2gb", "1073741825", "0", "-1", "75%", "9999999999999999999gb", ""})
     void refusesAMaxmemoryAboveTheMemoryOrWithoutLimit(String maxmemory) {
         world.config("production", "base", "", "", "", Map.of())
                 .config("base", "", "valkey-9-1", "1", "1Gi", Map.of("maxmemory", maxmemory));
@@ -197,7 +197,7 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"port", "PORT", "bind", "tls-port", "tls-anything", "cluster-announce-ip", "primaryauth"})
+    @ValueSource(strings = {"logfile", "LOGFILE", "tls-port", "tls-anything", "cluster-announce-ip", "primaryauth"})
     void refusesADirectiveThatTheOperatorOwns(String directive) {
         world.directives(Map.of(directive, "1"));
 
@@ -216,6 +216,9 @@ class SpecResolverTest {
         assertThat(written).contains("port", "aclfile", "cluster-node-timeout", "include");
         for (String directive : written) {
             switch (new Declarations().directives(Map.of(directive, "77")).resolve()) {
+                case Resolution.Resolved(ClusterSpec spec)
+                when spec.server().directives().isEmpty() ->
+                    assertThat(spec.server().ignored()).containsExactly(directive);
                 case Resolution.Resolved(ClusterSpec spec) -> {
                     assertThat(written.lastIndexOf(directive))
                             .as(
@@ -264,14 +267,14 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hz 10\nport", "a b", "#hz", "maxmemory_policy", ""})
+    @ValueSource(strings = {"hz 10\nport", "a b", "#hz", ""})
     void refusesADirectiveThatIsNoName(String directive) {
         world.directives(Map.of(directive, "1"));
 
         assertThat(sentence())
                 .isEqualTo("valkey of ValkeyConfig 'production' has directive '"
                         + directive.replace('\n', '?')
-                        + "', but the name of a directive may contain only letters, digits and '-'");
+                        + "', but the name of a directive may contain only letters, digits, '-', '_' and '.'");
     }
 
     @Test

@@ -206,12 +206,12 @@ class DirectivesTest {
     }
 
     @Test
-    void quotedWordsAreRolledAndTheEmptyOneIsSet() {
+    void quotedWordsAreSetWithoutTheirQuotes() {
         Directives running = Directives.of(new TreeMap<>(OLD));
         assertThat(running.changeTo(new TreeMap<>(Map.of("maxclients", "1000", "save", "\"\""))))
                 .contains(new TreeMap<>(Map.of("save", "")));
         assertThat(running.changeTo(new TreeMap<>(Map.of("maxclients", "1000", "proc-title-template", "\"{title}\""))))
-                .isEmpty();
+                .contains(new TreeMap<>(Map.of("proc-title-template", "{title}")));
     }
 
     @Test

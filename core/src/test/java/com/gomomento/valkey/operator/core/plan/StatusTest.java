@@ -164,7 +164,7 @@ class StatusTest {
         assertThat(condition(scene.plan(withLoss(first, "x".repeat(32_760))).status(), "DataLost")
                         .message())
                 .isEqualTo(now);
-        int room = 32_768 - now.length() - 2;
+        int room = 32_400 - now.indexOf("; to acknowledge") - 2;
         assertThat(condition(scene.plan(withLoss(first, "x".repeat(room))).status(), "DataLost")
                         .message())
                 .isEqualTo("x".repeat(room) + "; " + now);

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One JSON object of a custom resource, with its path. As in Kubernetes' own types, null means absent. Unknown fields
@@ -98,7 +99,7 @@ final class Fields {
 
     /**
      * The map in {@code name}, with its values as text. Numbers keep their digits. Booleans become {@code yes} and
-     * {@code no}, as in valkey.conf, because YAML reads an unquoted {@code yes} as a boolean.
+     * {@code no}, as in valkey.conf, because YAML reads an unquoted {@code yes} as a boolean. A list is joined by spaces.
      */
     SortedMap<String, String> scalarMap(String name) {
         TreeMap<String, String> map = new TreeMap<>();
@@ -210,6 +211,7 @@ final class Fields {
             case Boolean flag -> flag ? "yes" : "no";
             case Number number -> new BigDecimal(number.toString()).toPlainString();
             case String text -> text;
+            case List<?> list -> list.stream().map(item -> asScalar(path, item)).collect(Collectors.joining(" "));
             case null, default -> throw wrongType(path, value, "text, a number, true or false");
         };
     }

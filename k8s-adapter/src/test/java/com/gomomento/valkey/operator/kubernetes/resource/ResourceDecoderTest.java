@@ -245,9 +245,9 @@ class ResourceDecoderTest {
 
     @Test
     void saysWhyAConfigCannotBeRead() {
-        assertThat(ResourceDecoder.config(yaml("{metadata: {name: c}, spec: {valkey: {save: [900, 1]}}}")))
-                .isEqualTo(
-                        new Catalog.Unusable<>("spec.valkey.save is a list, allowed is text, a number, true or false"));
+        assertThat(ResourceDecoder.config(yaml("{metadata: {name: c}, spec: {valkey: {save: {a: 1}}}}")))
+                .isEqualTo(new Catalog.Unusable<>(
+                        "spec.valkey.save is an object, allowed is text, a number, true or false"));
     }
 
     @ParameterizedTest

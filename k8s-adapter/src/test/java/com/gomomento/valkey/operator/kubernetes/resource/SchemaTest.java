@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.OwnedDirectives;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
@@ -40,9 +41,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Compares the shipped schemas with the code. The integration tests check them in a real API server. */
 class SchemaTest {
 
-    /** Fields in the schemas that this version doesn't read. They are for people or for a later version. */
+    /** Fields in the schemas that this version doesn't read. They are for people. */
     private static final List<String> NOT_READ = List.of(
-            "spec.autoscaling.",
             "status.ready",
             "status.selector",
             "status.conditions[0].lastTransitionTime",
@@ -90,7 +90,7 @@ class SchemaTest {
     @ParameterizedTest
     @CsvSource({
         "CLUSTER, 'State, Shards, Replicas, Ready, Version, Age', 'Config, Message'",
-        "NODE, 'Cluster, Shard, Role, Lifecycle, IP, Age', ''",
+        "NODE, 'Cluster, Shard, Role, Lifecycle, IP, Age', 'CPU%, Memory%, Ops/s, Sampled'",
         "IMAGE, 'Repository, Tag, Version, Age', 'Digest'",
         "CONFIG, 'Base, Image, CPU, Memory, Age', ''",
         "ROLE, 'Age', ''",
@@ -139,19 +139,19 @@ class SchemaTest {
     }
 
     @Test
-    void refusesTheDirectivesThatTheCodeRefuses() {
+    void refusesTheDirectivesThatTheCodeRefuses() throws IOException {
         SortedSet<String> owned = new TreeSet<>(OwnedDirectives.NAMES);
+        owned.removeAll(OwnedDirectives.IGNORED);
         OwnedDirectives.PREFIXES.forEach(prefix -> owned.add(prefix + ".*"));
 
         List<SortedSet<String>> lists = Pattern.compile("\\(\\?i\\)\\^\\(([^()]+)\\)\\$")
-                .matcher(Schema.of(ValkeyKind.CONFIG).text())
+                .matcher(Files.readString(Path.of("../deploy/operator.yaml")))
                 .results()
                 .map(match ->
                         (SortedSet<String>) new TreeSet<>(List.of(match.group(1).split("[|]"))))
                 .toList();
 
-        // The list is once in the rule and once in the rule's message.
-        assertThat(lists).isEqualTo(List.of(owned, owned));
+        assertThat(lists).isEqualTo(List.of(owned));
     }
 
     @Test
@@ -181,7 +181,8 @@ class SchemaTest {
             putWrongType(resource, path);
             assertThat(problem(kind, resource))
                     .as(path)
-                    .hasValueSatisfying(sentence -> assertThat(sentence).startsWith(path + " is a list, allowed is "));
+                    .hasValueSatisfying(
+                            sentence -> assertThat(sentence).startsWith(path + " is an object, allowed is "));
         }
     }
 
@@ -190,6 +191,7 @@ class SchemaTest {
         Map<String, Object> cluster = ResourceEncoder.clusterStatus(
                 STATUS, full(Schema.of(ValkeyKind.CLUSTER)), Instant.parse("2026-11-30T12:00:00Z"));
         cluster.putAll(ResourceEncoder.formed(Instant.EPOCH));
+        cluster.putAll(ResourceEncoder.scale(Optional.of(new Scale(1, Optional.of(Instant.EPOCH)))));
         Map<String, Object> node = ResourceEncoder.nodeStatus(new NodeRecord.Status(
                 Lifecycle.ACTIVE,
                 Optional.of(Role.PRIMARY),
@@ -282,8 +284,8 @@ class SchemaTest {
     @SuppressWarnings("unchecked") // made by Schema.example
     private static void put(Object parent, String step) {
         switch (parent) {
-            case Map<?, ?> map -> ((Map<String, Object>) map).put(step, List.of());
-            case List<?> list -> ((List<Object>) list).set(Integer.parseInt(step), List.of());
+            case Map<?, ?> map -> ((Map<String, Object>) map).put(step, Map.of());
+            case List<?> list -> ((List<Object>) list).set(Integer.parseInt(step), Map.of());
             default -> throw new AssertionError("nothing is under " + step);
         }
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.crd;
 
+import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +62,24 @@ final class CustomResourceApi implements AutoCloseable {
                         .build())
                 .create();
         api.applyDefinitions();
+        api.applyPolicy();
         return api;
+    }
+
+    private void applyPolicy() {
+        client.resourceList(read(DEFINITIONS.resolveSibling("operator.yaml"))).items().stream()
+                .filter(object -> object.getKind().startsWith("ValidatingAdmissionPolicy"))
+                .forEach(object -> client.resource(object).forceConflicts().serverSideApply());
+        Patience.until(Duration.ofSeconds(30), "the policy to be in force", () -> {
+            try {
+                tryCreate(
+                        object(ValkeyKind.CONFIG, freshName(), Map.of("valkey", Map.of("include", "x"))),
+                        ValkeyKind.CONFIG);
+                return false;
+            } catch (KubernetesClientException refused) {
+                return true;
+            }
+        });
     }
 
     String namespace() {

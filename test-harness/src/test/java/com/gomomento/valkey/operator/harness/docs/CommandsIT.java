@@ -61,11 +61,7 @@ class CommandsIT {
             "./dev sim --probe",
             "./dev test quick runs a part of these journeys",
             "git diff",
-            "shows what the line before it wrote",
-            "kubectl patch valkeycluster sample -n default --subresource=status --type=json"
-                    + " -p '[{\"op\":\"test\",\"path\":\"/status/conditions/2/type\",\"value\":\"DataLost\"},"
-                    + "{\"op\":\"remove\",\"path\":\"/status/conditions/2\"}]'",
-            "the sample has lost no data; OutOfMemoryIT runs it on a cluster that has");
+            "shows what the line before it wrote");
 
     /** A pod that a page names, of a cluster that this test makes. */
     private static final String POD_ON_THE_PAGE = "my-cluster-8c04d";

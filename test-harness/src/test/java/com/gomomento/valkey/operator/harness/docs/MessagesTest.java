@@ -41,9 +41,9 @@ class MessagesTest {
     private static final Pattern UNSEEN = Pattern.compile(
             "\\w*Exception|No|that|atLeast|notBlank|requireNonNull|tell|tellOnce|waitUntil|contains|equals|startsWith|replaceAll");
 
-    /** Files of {@code core} whose texts are no messages: keys of actions, and lines of the ACL file. */
-    private static final Pattern OTHER_FILES =
-            Pattern.compile("(KubernetesAction|ValkeyAction|ResizePod|AccessFile)\\.java:.*");
+    /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file, and what CONFIGURATION.md has. */
+    private static final Pattern OTHER_FILES = Pattern.compile(
+            "(KubernetesAction|ValkeyAction|ResizePod|AccessFile|DirectiveTable|Spelling|Syntax)\\.java:.*");
 
     /** Other texts that are no messages: words of the server that the operator looks for, keys, and parts of a message. */
     private static final Set<String> OTHER_TEXTS = Set.of(
@@ -209,7 +209,12 @@ class MessagesTest {
     /** All texts of a statement make one message. */
     private static List<Message> inCode() {
         Map<String, Message> messages = new LinkedHashMap<>();
-        Stream.of(CORE.resolve("plan"), CORE.resolve("declare"), CORE.resolve("access"), EXAMINER)
+        Stream.of(
+                        CORE.resolve("plan"),
+                        CORE.resolve("declare"),
+                        CORE.resolve("access"),
+                        CORE.resolve("directive"),
+                        EXAMINER)
                 .flatMap(part -> SourceTexts.below(part).stream())
                 .filter(MessagesTest::isSeen)
                 .forEach(text -> messages.merge(

@@ -86,16 +86,16 @@ class InputIT {
     @Test
     void serverThatRefusesItsConfiguration(Scenario scenario) {
         String image = scenario.image(Scenario.SERVER_VERSION);
-        String config = scenario.config("own", image, Map.of("maxmemory-policy", "keep-everything"));
+        String config = scenario.config("own", image, Map.of("locale-collate", "nowhere"));
         ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 2, 1));
         ClusterView failed = cluster.awaitState("Failed", HEALING);
-        assertThat(failed.message()).contains("maxmemory-policy").contains("keep-everything");
+        assertThat(failed.message()).containsIgnoringCase("locale");
         Patience.until(
                 TELLING,
                 "three ended pods, kept as evidence",
                 () -> cluster.pods().size() == 3 && cluster.livePods().isEmpty());
         scenario.check(cluster).calmWithin(TELLING, Duration.ofSeconds(10));
-        scenario.change(ValkeyKind.CONFIG, config, Map.of("valkey", Map.of("maxmemory-policy", "noeviction")));
+        scenario.change(ValkeyKind.CONFIG, config, Map.of("valkey", Map.of("locale-collate", "C")));
         scenario.check(cluster).settled(HEALING);
     }
 

@@ -92,9 +92,10 @@ class LiveChangeIT {
         changed(scenario, cluster, () -> wish(scenario, Map.of("hz", "20")));
         Set<String> before = names(cluster);
 
-        wish(scenario, Map.of("hz", "many"));
+        wish(scenario, Map.of("hz", "25", "locale-collate", "nowhere"));
         cluster.awaitState("Invalid", LIMIT);
-        assertThat(cluster.awaitMessage("argument 'hz'", LIMIT).message()).contains("the servers refuse");
+        assertThat(cluster.awaitMessage("argument 'locale-collate'", LIMIT).message())
+                .contains("the servers refuse");
         // Repair goes on, from the file that worked.
         Pod lost = cluster.member(1, false);
         scenario.faults().kill(lost);

@@ -47,10 +47,16 @@ class OutOfMemoryIT {
         checks.settled(HEALING);
         assertThat(cluster.view().conditions()).contains("DataLost=True", "OutOfMemory=True");
 
-        // As in docs/user/STATUS.md.
-        String seen = "[{\"op\":\"test\",\"path\":\"/status/conditions/2/type\",\"value\":\"DataLost\"},"
-                + "{\"op\":\"remove\",\"path\":\"/status/conditions/2\"}]";
-        kubectl(scenario, cluster, "patch", "--subresource=status", "--type=json", "-p", seen);
+        String loss =
+                kubectl(scenario, cluster, "get", "-o", "jsonpath={.status.conditions[?(@.type=='DataLost')].message}");
+        kubectl(scenario, cluster, "annotate", "valkey.gomomento.com/acknowledge-data-loss=1");
+        checks.calm(SEEN);
+        assertThat(cluster.view().conditions()).contains("DataLost=True");
+        scenario.bench()
+                .kubectl()
+                .run(loss.strip().replaceFirst(".*: kubectl ", "").split(" "));
+        Patience.until(
+                HEALING, "the loss to go", () -> !cluster.view().conditions().contains("DataLost=True"));
         checks.calm(SEEN);
         assertThat(cluster.view().conditions()).containsExactly("Ready=True", "Progressing=False", "OutOfMemory=True");
     }

@@ -145,7 +145,8 @@ class RollIT {
         CommonChecks checks = scenario.check(cluster);
         Set<String> before = new HashSet<>(scenario.history().podNames());
 
-        scenario.change(ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("valkey", Map.of("databases", "many")));
+        scenario.change(
+                ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("valkey", Map.of("loadmodule", "missing.so")));
         String told = cluster.awaitMessage("times in a row", ROLLING).message();
         assertThat(cluster.livePods())
                 .extracting(pod -> pod.getMetadata().getName())

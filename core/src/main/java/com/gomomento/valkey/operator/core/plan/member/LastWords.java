@@ -1,7 +1,10 @@
 package com.gomomento.valkey.operator.core.plan.member;
 
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** How a pod ended, in Kubernetes' and the server's own words. */
 public final class LastWords {
@@ -9,6 +12,8 @@ public final class LastWords {
     private static final int MAX_LENGTH = 300;
     private static final String OUT_OF_MEMORY = "OOMKilled";
     private static final String FATAL = "*** FATAL CONFIG FILE ERROR";
+
+    private static final Pattern VERSION = Pattern.compile("\\(Version\\s(\\d{1,3}\\.\\d{1,3}\\.\\d{1,3})\\)");
 
     private LastWords() {}
 
@@ -19,6 +24,29 @@ public final class LastWords {
             return OUT_OF_MEMORY + ": out of memory";
         }
         return pod.exit().map(LastWords::sentence).orElse("");
+    }
+
+    /** True if a server says that it ended because of its directives. */
+    public static boolean blameInput(String words) {
+        return words.contains(FATAL)
+                || words.contains("Can't load module")
+                || words.contains("Failed to configure LOCALE");
+    }
+
+    /** Returns the words, or the cause behind them if they show that the image has another release than it is said to have. */
+    public static String explained(String words, ServerVersion said) {
+        return VERSION.matcher(words)
+                .results()
+                .findFirst()
+                .flatMap(found -> wrongVersion(ServerVersion.parse(found.group(1)), said))
+                .orElse(words);
+    }
+
+    /** Says so if two versions are of different releases. */
+    public static Optional<String> wrongVersion(ServerVersion runs, ServerVersion said) {
+        return runs.release().equals(said.release())
+                ? Optional.empty()
+                : Optional.of("the image has " + runs + ", its ValkeyImage says " + said + "; correct its version");
     }
 
     /** True if the kernel killed the server because its container was out of memory. */

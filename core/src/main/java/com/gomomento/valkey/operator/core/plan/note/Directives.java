@@ -1,13 +1,18 @@
 package com.gomomento.valkey.operator.core.plan.note;
 
+import com.gomomento.valkey.operator.core.directive.Directive;
+import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The user's directives that one server runs with. Its pod notes them as text, a line for each: {@code name value}.
@@ -76,16 +81,28 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
         return new Directives(values, doubts);
     }
 
+    /** Like {@link #parse}, in today's names and spelling. So a note of an earlier release that means the same replaces no pod. */
+    public static Directives read(String note) {
+        Directives noted = parse(note);
+        SortedMap<String, String> values = new TreeMap<>();
+        noted.values.forEach(
+                (name, value) -> values.put(Directive.nameOf(name), Spelling.forFile(Directive.nameOf(name), value)));
+        return of(values)
+                .doubting(noted.doubtful.stream().map(Directive::nameOf).collect(Collectors.toSet()));
+    }
+
     /**
      * Returns what {@code CONFIG SET} has to set to reach {@code target}. Empty if a running server can't get there:
      *
      * <ol>
      *   <li>A directive was removed. Only a server that starts knows its default.
-     *   <li>A value has quotes or a backslash. The command reads these differently than the file.
+     *   <li>A class of clients has lost its buffer limit. The command leaves classes alone that it does not name.
      * </ol>
      */
     public Optional<SortedMap<String, String>> changeTo(SortedMap<String, String> target) {
-        if (!target.keySet().containsAll(values.keySet()) || !target.keySet().containsAll(doubtful)) {
+        if (!target.keySet().containsAll(values.keySet())
+                || !target.keySet().containsAll(doubtful)
+                || !limitedClients(target).containsAll(limitedClients(values))) {
             return Optional.empty();
         }
         SortedMap<String, String> change = new TreeMap<>();
@@ -93,13 +110,15 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
             String name = directive.getKey();
             String value = directive.getValue();
             if (doubtful.contains(name) || !value.equals(values.get(name))) {
-                boolean empty = value.equals("\"\"");
-                if (!empty && value.chars().anyMatch(c -> c == '"' || c == '\'' || c == '\\')) {
-                    return Optional.empty();
-                }
-                change.put(name, empty ? "" : value);
+                change.put(name, Spelling.forCommand(value));
             }
         }
         return Optional.of(change);
+    }
+
+    private static List<String> limitedClients(SortedMap<String, String> directives) {
+        String limits =
+                directives.getOrDefault("client-output-buffer-limit", "").replace("slave", "replica");
+        return Stream.of("normal", "replica", "pubsub").filter(limits::contains).toList();
     }
 }

@@ -105,7 +105,12 @@ public final class LostShardRule implements Rule {
                 + " slots is gone, they come back empty";
         draft.because(Reason.Kind.UNSERVED, sentence);
         draft.giveUp(slots);
-        draft.lost(sentence + situation.deaths().memoryKills().causeAt(dead.map(Member::name)));
+        String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));
+        String ofPod = dead.flatMap(Member::pod)
+                .flatMap(PodView::exit)
+                .map(exit -> " (" + exit.reason() + ")")
+                .orElse("");
+        draft.lost(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
         draft.tellOnce(
                 id.value(),
                 "lost",

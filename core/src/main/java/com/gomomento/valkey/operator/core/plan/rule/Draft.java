@@ -40,6 +40,7 @@ public final class Draft {
     private final SortedMap<String, String> said;
     private final Set<NodeName> deletedRecords = new HashSet<>();
     private final List<String> losses = new ArrayList<>();
+    private final List<String> advice = new ArrayList<>();
     private final Set<NodeName> copySources = new HashSet<>();
     private final Attribution attribution = new Attribution("Planner");
     private SlotSet givenUp = SlotSet.EMPTY;
@@ -125,6 +126,15 @@ public final class Draft {
 
     public List<String> losses() {
         return losses;
+    }
+
+    /** Tells users something that does not keep the cluster from being Active. */
+    public void advise(String sentence) {
+        advice.add(sentence);
+    }
+
+    public List<String> advice() {
+        return advice;
     }
 
     /** Notes that a full copy from this member waits for memory. */

@@ -1,10 +1,12 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
+import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import java.util.Collection;
@@ -55,7 +57,7 @@ public final class RunningDirectives {
             Collection<Member> members,
             Templates templates,
             SortedMap<NodeName, DirectivesAnswer> answers) {
-        this.target = Directives.of(spec.server().directives());
+        this.target = Directives.read(ServerConfig.directives(spec));
         this.answers = answers;
         Map<String, Running> byText = new HashMap<>();
         members.forEach(member -> member.pod().ifPresent(_ -> running.put(member.name(), running(member, byText))));
@@ -84,7 +86,7 @@ public final class RunningDirectives {
      */
     public Optional<Directives> written(Member member) {
         return note(member, Markers.DIRECTIVES)
-                .map(Directives::parse)
+                .map(Directives::read)
                 .or(() -> member.answer().map(answer -> asTold(answer.directives())));
     }
 
@@ -106,8 +108,8 @@ public final class RunningDirectives {
         SortedMap<String, String> values = new TreeMap<>();
         Set<String> doubts = new TreeSet<>();
         target.values().forEach((name, value) -> {
-            String told = words.getOrDefault(name, value);
-            boolean same = told.equalsIgnoreCase(value.equals("\"\"") ? "" : value);
+            String told = words.getOrDefault(name, Spelling.forCommand(value));
+            boolean same = told.equalsIgnoreCase(Spelling.forCommand(value));
             values.put(name, same ? value : told);
             if (!same) {
                 doubts.add(name);
@@ -131,7 +133,7 @@ public final class RunningDirectives {
         Optional<String> text = note(member, Markers.DIRECTIVES);
         Set<String> drifted = drifted(member);
         if (text.isPresent() && drifted.isEmpty()) {
-            return byText.computeIfAbsent(text.get(), same -> running(Optional.of(Directives.parse(same))));
+            return byText.computeIfAbsent(text.get(), same -> running(Optional.of(Directives.read(same))));
         }
         return running(written(member).map(written -> written.doubting(drifted)));
     }

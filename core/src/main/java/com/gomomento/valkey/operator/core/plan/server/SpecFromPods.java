@@ -53,7 +53,7 @@ public final class SpecFromPods {
     private static Optional<ClusterSpec> of(PodView pod, ClusterDeclaration declaration, Observation observation) {
         Optional<Resources> resources = ServerConfig.resources(pod);
         Optional<Directives> directives = Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES))
-                .map(Directives::parse)
+                .map(Directives::read)
                 .filter(written -> written.doubtful().isEmpty());
         if (resources.isEmpty()
                 || directives.isEmpty()

@@ -33,7 +33,10 @@ public final class BootstrapFailure {
         return Optional.of("the server ends at every start with this input; pod " + first.name() + ": "
                 + exit.reason()
                 + exit.exitCode().map(code -> ", exit code " + code).orElse("")
-                + ": " + LastWords.lastLine(exit.message()));
+                + ": "
+                + LastWords.explained(
+                        LastWords.lastLine(exit.message()),
+                        inputs.spec().server().version()));
     }
 
     /** True if this ended pod must be kept as evidence. */

@@ -75,10 +75,11 @@ public final class MissingMembers {
         return member.pod().isPresent() && !cluster.kubernetes().pods().containsKey(member.name());
     }
 
-    /** True if such a server has been silent for 3 s, so that it has ended. */
+    /** True if such a server has been silent for 3 s and its peers miss it, too. Then it has ended. */
     public boolean hasEndedWithoutPod(Member member) {
         return wasAskedWithoutPod(member)
                 && !(member.report() instanceof Reachable)
+                && !reachedByPeers(member)
                 && !silentSince(member).plus(PODLESS_SILENCE).isAfter(cluster.now());
     }
 

@@ -193,14 +193,15 @@ public final class RebalanceRule implements Rule {
                             + " or replaced: without its vote the others would stop serving");
             return Optional.empty();
         }
-        if (method(source, target) == Method.ATOMIC && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
+        if (method(source, target, situation) == Method.ATOMIC
+                && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory to be copied");
         }
         busy.add(source.liveId());
         busy.add(target.liveId());
         ValkeyAction next = new ValkeyAction.MoveSlots(
-                source.name(), source.liveId(), target.asPeer(), slots, method(source, target));
+                source.name(), source.liveId(), target.asPeer(), slots, method(source, target, situation));
         if (Optional.ofNullable(situation.ledger().refusals().get(next.key()))
                 .filter(refusal -> refusal.times() >= FailedMoves.NO_ACCIDENT)
                 .isPresent()) {
@@ -330,8 +331,12 @@ public final class RebalanceRule implements Rule {
         return ServerVersion.parse(member.answer().orElseThrow().version());
     }
 
-    private static Method method(Member source, Member target) {
-        boolean atomic = atomic(source) && atomic(target);
+    /** A server refuses atomic moves if it has a module that has not opted in, and says so only when it is asked for one. */
+    private static Method method(Member source, Member target, Situation situation) {
+        boolean modules = situation.spec().server().directives().containsKey("loadmodule")
+                || situation.ledger().refusals().values().stream()
+                        .anyMatch(refusal -> refusal.reason().contains("support atomic slot migration"));
+        boolean atomic = atomic(source) && atomic(target) && !modules;
         return atomic ? Method.ATOMIC : Method.KEY_BY_KEY;
     }
 

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -80,16 +81,23 @@ final class ClusterDiagnosis {
             crashing.filter(_ -> shard.members().stream()
                             .anyMatch(member ->
                                     !member.live() || !situation.inputs().isUpToDate(member)))
-                    .ifPresent(crashes -> tellCrash(shard, crashes, draft));
+                    .ifPresent(crashes -> tellCrash(shard, crashes, situation, draft));
         }
     }
 
-    private static void tellCrash(Shard shard, Ledger.Crashes crashes, Draft draft) {
+    private static void tellCrash(Shard shard, Ledger.Crashes crashes, Situation situation, Draft draft) {
         draft.because(
-                Reason.Kind.CRASHING,
+                situation.hasBeenActive() && LastWords.blameInput(crashes.lastWords())
+                        ? Reason.Kind.INPUT
+                        : Reason.Kind.CRASHING,
                 "node " + crashes.lastNode() + " of shard " + shard.id().index() + " ended soon after its start, "
                         + crashes.count() + " times in a row"
-                        + (crashes.lastWords().isEmpty() ? "" : ": " + crashes.lastWords()));
+                        + (crashes.lastWords().isEmpty()
+                                ? ""
+                                : ": "
+                                        + LastWords.explained(
+                                                crashes.lastWords(),
+                                                situation.spec().server().version())));
     }
 
     private static void tellClosedPort(Situation situation, Draft draft) {

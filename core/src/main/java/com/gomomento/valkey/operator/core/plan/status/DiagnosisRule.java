@@ -27,6 +27,7 @@ public final class DiagnosisRule implements Rule {
     public void apply(Situation situation, Draft draft) {
         MemberDiagnosis.tellKills(situation, draft);
         situation.members().values().forEach(member -> MemberDiagnosis.tell(member, situation, draft));
+        StartDiagnosis.tell(situation, draft);
         ClusterDiagnosis.tell(situation, draft);
     }
 

@@ -19,16 +19,11 @@ import java.util.List;
 /** Tells what is wrong with one member, with Kubernetes' and the server's own words. */
 final class MemberDiagnosis {
 
-    private static final String TARGET = "operator.controller.bootstrap";
-
     /** After this time, every server that can be reached has answered once. */
     private static final Duration STARTING = Duration.ofSeconds(30);
 
     /** After this time, its peers have noticed that a node is silent. They need the node time-out and half of it again. */
     private static final Duration NOTICING = Duration.ofSeconds(10);
-
-    /** Within this time, a kubelet notices its pods. */
-    private static final Duration CLAIMING = Duration.ofSeconds(5);
 
     private MemberDiagnosis() {}
 
@@ -36,10 +31,7 @@ final class MemberDiagnosis {
         switch (member.vitality()) {
             case LOST -> tellLost(member, situation, draft);
             case SILENT -> tellSilent(member, situation, draft);
-            case PLANNED, STARTING -> {
-                member.pod().ifPresent(pod -> tellBlocked(member, pod, situation, draft));
-                tellUnheard(member, situation, draft);
-            }
+            case PLANNED, STARTING -> tellUnheard(member, situation, draft);
             case LIVE -> {
                 if (member.outlivesPod()) {
                     tellOutlived(member, draft);
@@ -219,38 +211,6 @@ final class MemberDiagnosis {
             };
             draft.because(
                     Reason.Kind.BLOCKED, "node " + member.name() + " runs and does not answer the operator" + how);
-        }
-    }
-
-    private static void tellBlocked(Member member, PodView pod, Situation situation, Draft draft) {
-        if (pod.trouble().isEmpty()) {
-            return;
-        }
-        switch (pod.trouble().get()) {
-            case PodView.Unschedulable(String message) -> {
-                draft.because(Reason.Kind.BLOCKED, "pod " + pod.name() + " cannot be scheduled: " + message);
-                if (!situation.hasBeenActive()) {
-                    draft.tellOnce(
-                            pod.name().value(),
-                            message,
-                            Journal.Level.WARN,
-                            TARGET,
-                            "bootstrap blocked: pod cannot be scheduled",
-                            "pod",
-                            pod.name().value(),
-                            "reason",
-                            message);
-                }
-            }
-            case PodView.Unclaimed(String message) -> {
-                if (situation.missing().silentSince(member).plus(CLAIMING).isBefore(situation.now())) {
-                    draft.because(Reason.Kind.BLOCKED, "pod " + pod.name() + " cannot start: " + message);
-                }
-            }
-            case PodView.Waiting(String reason, String message) ->
-                draft.because(
-                        Reason.Kind.BLOCKED,
-                        "pod " + pod.name() + " cannot start: " + reason + (message.isBlank() ? "" : ": " + message));
         }
     }
 }

@@ -30,12 +30,6 @@ public final class StatusWriter {
     private static final int MAX_REASONS = 3;
     private static final int MAX_MESSAGE = 1024;
 
-    /** Kubernetes' own limit for the message of a condition. */
-    private static final int MAX_LOSSES = 32_768;
-
-    /** The end of a text that was too long. */
-    private static final String MORE = "; and more";
-
     private StatusWriter() {}
 
     /** Returns the status of a cluster whose spec is known. */
@@ -61,11 +55,12 @@ public final class StatusWriter {
                         state,
                         !situation.hasBeenActive() && !allServed(situation),
                         message,
-                        loss(situation, draft),
+                        DataLoss.of(situation, draft),
                         situation.deaths().memoryKills().message(),
                         MemoryRisk.warning(situation.spec()),
                         Stream.concat(
-                                        CertificateExpiry.of(situation).stream(),
+                                        Stream.of(CertificateExpiry.of(situation), Advice.of(situation, draft))
+                                                .flatMap(Optional::stream),
                                         MachineConditions.of(situation, state, reasons).stream())
                                 .toList()),
                 serving,
@@ -213,10 +208,19 @@ public final class StatusWriter {
 
     private static ClusterStatus.Node node(Member member, Situation situation) {
         Lifecycle lifecycle = MemberLifecycle.lifecycle(member, situation);
-        boolean ready = lifecycle == Lifecycle.ACTIVE
+        boolean ready = (lifecycle == Lifecycle.ACTIVE || standsIn(member, situation))
                 && !member.silent()
                 && member.pod().filter(PodView::ready).isPresent();
         return new ClusterStatus.Node(member.name(), member.shard(), member.role(), lifecycle, ready);
+    }
+
+    /** True if a member is being replaced, and does its work until its successor has joined. */
+    private static boolean standsIn(Member member, Situation situation) {
+        return (member.ownsSlots() || member.inSync())
+                && situation.shardOf(member).seats().stream()
+                        .anyMatch(seat -> seat.replaced().stream().anyMatch(member::is)
+                                && MemberLifecycle.lifecycle(seat.keeper().orElseThrow(), situation)
+                                        == Lifecycle.JOINING);
     }
 
     private static List<Condition> conditions(
@@ -243,34 +247,5 @@ public final class StatusWriter {
                 sentence -> conditions.add(new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", sentence)));
         conditions.addAll(others);
         return conditions;
-    }
-
-    /**
-     * Returns which data was lost, now or before. Users may look late, so a loss stays until they remove the condition. An edit of
-     * the spec says nothing about that: autoscalers make some, too.
-     */
-    private static Optional<String> loss(Situation situation, Draft draft) {
-        Optional<String> before = situation.cluster().published().flatMap(ClusterStatus::loss);
-        String now = draft.losses().stream()
-                .filter(sentence ->
-                        before.filter(told -> told.contains(sentence)).isEmpty())
-                .collect(Collectors.joining("; "));
-        if (now.isEmpty()) {
-            return before;
-        }
-        String all = before.map(told -> told + "; " + now).orElse(now);
-        if (all.length() <= MAX_LOSSES) {
-            return Optional.of(all);
-        }
-        boolean ofTheSame = before.filter(
-                        told -> told.endsWith(MORE) && draft.losses().stream().anyMatch(told::contains))
-                .isPresent();
-        return ofTheSame ? before : Optional.of(shortened(now));
-    }
-
-    private static String shortened(String losses) {
-        return losses.length() <= MAX_LOSSES
-                ? losses
-                : losses.substring(0, losses.lastIndexOf("; ", MAX_LOSSES - MORE.length())) + MORE;
     }
 }

@@ -85,7 +85,11 @@ public abstract class Invariant {
      * the pod was Terminating already.
      */
     protected final Optional<Roster.Instance> deleted(WriteListener.Verb verb, Stored before) {
-        return verb == WriteListener.Verb.DELETE && before.key().kind() == Kind.POD && !before.terminating()
+        // A kubelet ends the server of a Failed pod as soon as it can, whether the pod is deleted or not.
+        return verb == WriteListener.Verb.DELETE
+                        && before.key().kind() == Kind.POD
+                        && !before.terminating()
+                        && !before.pod().state().finished()
                 ? truth.roster().inPod(before.uid())
                 : Optional.empty();
     }

@@ -381,7 +381,7 @@ public final class Machines {
 
     private void catchUp(Container container) {
         Optional<Stored> pod = api.get(container.pod()).filter(now -> now.uid().equals(container.podUid()));
-        if (pod.isEmpty() || pod.get().pod().state().finished()) {
+        if (pod.isEmpty() || (pod.get().pod().state().finished() && !pod.get().terminating())) {
             timeline.after(dice.between(10, 1_000), () -> endForgotten(container));
         } else if (pod.get().terminating()) {
             timeline.after(dice.between(10, 1_000), () -> endTerminating(pod.get()));

@@ -14,8 +14,8 @@ import java.util.TreeMap;
  */
 record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean evicts) {
 
-    /** A directive that does not exist. A server with it ends at once. */
-    static final String POISON = "no-such-directive";
+    /** Names a module that does not exist. Only a server that starts finds that out, and ends at once. */
+    static final String POISON = "loadmodule";
 
     /** Servers get this much at first, and never less: what they hold would not fit. */
     private static final int LEAST_MEBIBYTES = 256;
@@ -26,7 +26,7 @@ record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean
     enum Poison {
         /** No mistake. */
         NONE,
-        /** A directive that does not exist. */
+        /** A module that does not exist. */
         NAME,
         /** A value that every server refuses. */
         VALUE
@@ -56,12 +56,12 @@ record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean
     SortedMap<String, String> directives() {
         SortedMap<String, String> directives = new TreeMap<>();
         directives.put("tcp-backlog", Integer.toString(500 + atStart));
-        directives.put("maxclients", poison == Poison.VALUE ? "many" : Integer.toString(1000 + live));
+        directives.put("maxclients", poison == Poison.VALUE ? "4000000000" : Integer.toString(1000 + live));
         if (evicts) {
             directives.put("maxmemory-policy", "allkeys-lru");
         }
         if (poison == Poison.NAME) {
-            directives.put(POISON, "yes");
+            directives.put(POISON, "missing.so");
         }
         return directives;
     }

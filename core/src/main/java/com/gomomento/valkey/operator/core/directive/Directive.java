@@ -1,0 +1,110 @@
+package com.gomomento.valkey.operator.core.directive;
+
+import com.gomomento.valkey.operator.core.model.ServerVersion;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One directive as some releases know it.
+ *
+ * @param name in lower case
+ * @param first release that has it so
+ * @param last release that has it so
+ * @param live true if a running server can change it
+ * @param type of its value
+ * @param choices the words that it takes, or its least and greatest number
+ */
+public record Directive(
+        String name, ServerVersion first, ServerVersion last, boolean live, Type type, List<String> choices) {
+
+    /** The newest release whose directives are known. */
+    public static final ServerVersion NEWEST = new ServerVersion(9, 1, 0);
+
+    private static final List<Directive> ALL = DirectiveTable.ROWS
+            .lines()
+            .map(row -> row.split(" ", -1))
+            .map(row -> new Directive(
+                    row[0],
+                    ServerVersion.parse(row[1]),
+                    ServerVersion.parse(row[2]),
+                    row[3].equals("live"),
+                    Type.valueOf(row[4]),
+                    List.of(row[5].split(","))))
+            .toList();
+
+    private static final Map<String, List<Directive>> BY_NAME =
+            ALL.stream().collect(Collectors.groupingBy(Directive::name));
+
+    /** Other names that follow no rule. The name that all releases know stands for both. */
+    private static final Map<String, String> RENAMED = Map.of(
+            "lua-time-limit",
+            "busy-reply-threshold",
+            "lua-enable-deprecated-api",
+            "lua-enable-insecure-api",
+            "commandlog-execution-slower-than",
+            "slowlog-log-slower-than",
+            "commandlog-slow-execution-max-len",
+            "slowlog-max-len");
+
+    private static final Map<String, String> BY_LETTERS = BY_NAME.keySet().stream()
+            .collect(Collectors.toMap(Directive::letters, Directive::present, (same, _) -> same));
+
+    /** Kinds of values. */
+    public enum Type {
+        /** One of the choices. */
+        WORD,
+        /** One or more of the choices. */
+        WORDS,
+        /** A whole number. */
+        NUMBER,
+        /** An amount of memory. */
+        BYTES,
+        /** An amount of memory, or a percentage of {@code maxmemory}. */
+        SHARE,
+        /** One text, which may have spaces. */
+        TEXT,
+        /** Several arguments. */
+        LIST
+    }
+
+    /** Returns all, by name and then by release. */
+    public static List<Directive> all() {
+        return ALL;
+    }
+
+    /**
+     * Returns the one name that stands for all names and spellings of a directive: {@code replica-read-only} for {@code SLAVE_READ_ONLY} and
+     * {@code replicaReadOnly}. An unknown name is only put in lower case.
+     */
+    public static String nameOf(String typed) {
+        return BY_LETTERS.getOrDefault(letters(typed), typed.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns how the newest release with this directive has it. */
+    public static Optional<Directive> of(String name) {
+        return Optional.ofNullable(BY_NAME.get(name)).map(List::getLast);
+    }
+
+    /** Returns how a release has this directive; empty if it has none of that name. */
+    public static Optional<Directive> of(String name, ServerVersion version) {
+        ServerVersion release = new ServerVersion(version.major(), version.minor(), 0);
+        return BY_NAME.getOrDefault(name, List.of()).stream()
+                .filter(row -> row.first.compareTo(release) <= 0 && row.last.compareTo(release) >= 0)
+                .findFirst();
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    }
+
+    private static String present(String name) {
+        return RENAMED.getOrDefault(name, name)
+                .replace("slave", "replica")
+                .replace("master", "primary")
+                .replace("ziplist", "listpack")
+                .replace('_', '-');
+    }
+}

@@ -1,0 +1,53 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.directive.Syntax;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.member.LastWords;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what needs a person although the cluster matches its spec. */
+public final class Advice {
+
+    private Advice() {}
+
+    /** Returns a condition that says all of it; empty if there is nothing to say. */
+    static Optional<ClusterStatus.Condition> of(Situation situation, Draft draft) {
+        ServerSpec server = situation.spec().server();
+        List<String> sentences = new ArrayList<>(draft.advice());
+        situation.live().stream()
+                .filter(member -> member.pod().orElseThrow().image().equals(server.image()))
+                .findFirst()
+                .flatMap(Member::version)
+                .flatMap(runs -> LastWords.wrongVersion(runs, server.version()))
+                .ifPresent(sentences::add);
+        if (Syntax.isUntested(server.version())) {
+            sentences.add(
+                    "Valkey " + server.version().release() + " is newer than this operator and is untested with it");
+        }
+        if ("yes".equals(server.directives().get("appendonly"))) {
+            sentences.add("appendonly is yes, but its file is lost with the pod; only replicas keep data");
+        }
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ClusterStatus.Condition(
+                        "NeedsAttention", true, "Configuration", String.join("; ", sentences)));
+    }
+
+    /** Notes directives that harm the cluster, and those that have no effect. */
+    public static void note(ClusterSpec spec, Observation observation, Draft draft) {
+        DirectiveFaults.of(spec, observation).running().forEach(draft::advise);
+        if (!spec.server().ignored().isEmpty()) {
+            draft.advise("the operator ignores your "
+                    + String.join(", ", spec.server().ignored()) + " and sets its own");
+        }
+    }
+}

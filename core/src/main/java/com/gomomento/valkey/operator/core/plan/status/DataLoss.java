@@ -1,0 +1,72 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The message of the condition {@code DataLost}. Users may look late, so it stays until they say that they have read it. */
+final class DataLoss {
+
+    private static final String ACKNOWLEDGE = Markers.PREFIX + "acknowledge-data-loss";
+    private static final String HOW = "; to acknowledge it: kubectl annotate --overwrite -n ";
+
+    /** Leaves room for the command within Kubernetes' limit for the message of a condition. */
+    private static final int MAX_LOSSES = 32_400;
+
+    /** The end of a text that was too long. */
+    private static final String MORE = "; and more";
+
+    private DataLoss() {}
+
+    /** The annotation's value is the time of the newest loss, so an old acknowledgement in Git hides no new loss. */
+    static Optional<String> of(Situation situation, Draft draft) {
+        String acknowledged = ACKNOWLEDGE + "="
+                + situation
+                        .declaration()
+                        .requests()
+                        .getOrDefault(ACKNOWLEDGE, "")
+                        .strip();
+        Optional<String> told = situation
+                .cluster()
+                .published()
+                .flatMap(ClusterStatus::loss)
+                .filter(message ->
+                        !message.endsWith(acknowledged) || !draft.losses().isEmpty());
+        Optional<String> before =
+                told.map(message -> message.contains(HOW) ? message.substring(0, message.indexOf(HOW)) : message);
+        Optional<String> all = loss(before, draft);
+        ClusterKey key = situation.declaration().key();
+        return told.filter(message -> all.equals(before) && message.contains(HOW))
+                .or(() -> all.map(losses -> losses + HOW + key.namespace() + " valkeycluster/" + key.name() + " "
+                        + ACKNOWLEDGE + "=" + situation.now().getEpochSecond()));
+    }
+
+    /** Returns which data was lost, now or before. */
+    private static Optional<String> loss(Optional<String> before, Draft draft) {
+        String now = draft.losses().stream()
+                .filter(sentence ->
+                        before.filter(told -> told.contains(sentence)).isEmpty())
+                .collect(Collectors.joining("; "));
+        if (now.isEmpty()) {
+            return before;
+        }
+        String all = before.map(told -> told + "; " + now).orElse(now);
+        if (all.length() <= MAX_LOSSES) {
+            return Optional.of(all);
+        }
+        boolean ofTheSame = before.filter(
+                        told -> told.endsWith(MORE) && draft.losses().stream().anyMatch(told::contains))
+                .isPresent();
+        return ofTheSame ? before : Optional.of(shortened(now));
+    }
+
+    private static String shortened(String losses) {
+        return losses.length() <= MAX_LOSSES
+                ? losses
+                : losses.substring(0, losses.lastIndexOf("; ", MAX_LOSSES - MORE.length())) + MORE;
+    }
+}

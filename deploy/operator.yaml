@@ -55,6 +55,13 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [delete]
+  # Only for adopting clusters of v0.6: removes their finalizers and their old ACL file.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeynodes]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [delete]
   # Moves members away from machines that are drained, and apart from each other.
   - apiGroups: [""]
     resources: [nodes]
@@ -82,6 +89,32 @@ subjects:
     name: valkey-operator
     namespace: valkey-operator
 ---
+# Becomes a part of Kubernetes' roles view, edit and admin.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-view
+  labels:
+    app.kubernetes.io/name: valkey-operator
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes]
+    verbs: [get, list, watch]
+---
+# Becomes a part of edit and admin.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-edit
+  labels:
+    app.kubernetes.io/name: valkey-operator
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeyclusters/scale]
+    verbs: [create, update, patch, delete, deletecollection]
+---
 # Refuses at kubectl apply what the schema of ValkeyConfig can't. Without it, such a ValkeyConfig makes its clusters Invalid.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -106,7 +139,7 @@ spec:
     - name: unreadable
       expression: >-
         variables.valkey.filter(name, (type(variables.valkey[name]) == list ? variables.valkey[name] : [variables.valkey[name]])
-        .exists(value, !(type(value) in [string, int, double, bool]) || string(value).size() > 1024
+        .exists(value, value == null || type(value) == map || type(value) == list || string(value).size() > 1024
         || string(value).trim().matches('[\\x00-\\x1f\\x7f-\\x9f]')))
   validations:
     - expression: variables.misnamed == []
@@ -122,7 +155,7 @@ spec:
         "spec.valkey sets '" + variables.unreadable.join("', '")
         + "', but a value must be one line of up to 1024 characters, or a list of them, as in save: [900 1, 300 10]"
     - expression: >-
-        type(variables.cpu) in [string, int, double] && isQuantity(string(variables.cpu))
+        type(variables.cpu) != map && type(variables.cpu) != list && isQuantity(string(variables.cpu))
         && !quantity(string(variables.cpu)).isLessThan(quantity('1m')) && !quantity(string(variables.cpu)).isGreaterThan(quantity('4096'))
       messageExpression: >-
         "spec.resources.cpu is '" + string(variables.cpu) + "', allowed is a quantity from 1m to 4096, such as 500m or 2"
@@ -166,16 +199,19 @@ spec:
     type: Recreate
   selector:
     matchLabels:
-      app.kubernetes.io/name: valkey-operator
+      # As in v0.6, because a selector can't be changed.
+      app: valkey-operator
   template:
     metadata:
       labels:
+        app: valkey-operator
         app.kubernetes.io/name: valkey-operator
         # The operator must not run behind a service mesh. The mesh's proxy also accepts connections to servers that it
         # can't reach, and such servers would look frozen.
         sidecar.istio.io/inject: "false"
       annotations:
         linkerd.io/inject: disabled
+        cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
     spec:
       serviceAccountName: valkey-operator
       enableServiceLinks: false
@@ -191,13 +227,10 @@ spec:
           tolerationSeconds: 15
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
         seccompProfile:
           type: RuntimeDefault
-      # The native library of the Valkey client is only included for amd64.
       nodeSelector:
-        kubernetes.io/arch: amd64
+        kubernetes.io/os: linux
       containers:
         - name: operator
           image: docker.io/gomomento/valkey-operator:0.7.0

@@ -13,7 +13,7 @@ spec:
     plural: valkeyclusters
     singular: valkeycluster
     shortNames: [vkc]
-    categories: [valkey, all]
+    categories: [valkey]
   versions:
     - name: v1alpha1
       served: true
@@ -174,8 +174,7 @@ spec:
                                     pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                                   access:
                                     type: string
-                                    description: Whether the keys may be read, written or both.
-                                    default: readwrite
+                                    description: Whether the keys may be read, written or both. If it is not set, both.
                                     enum: [read, write, readwrite]
                             channels:
                               type: array
@@ -302,6 +301,35 @@ spec:
                         'podAnnotations has \'' + self.filter(name, !name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))[0]
                         + '\', but a name may have at most 63 letters, digits, \'-\', \'_\' and \'.\', after an optional DNS name and \'/\''
                       message: podAnnotations may only have names that Kubernetes allows, such as team or example.com/team
+                podLabels:
+                  type: object
+                  description: Labels for the pods. New and changed ones are also written to running pods.
+                  maxProperties: 64
+                  additionalProperties:
+                    type: string
+                    maxLength: 63
+                  x-kubernetes-validations:
+                    - rule: self.all(name, !name.matches('^(valkey.gomomento.com/.*|app.kubernetes.io/(name|instance|managed-by))$'))
+                      message: the prefix valkey.gomomento.com/ and the labels app.kubernetes.io/name, instance and managed-by are reserved for the operator
+                    - rule: self.all(name, name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$') && self[name].matches('^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$'))
+                      message: names and values may have only letters and digits, with '-', '_' or '.' between them, as in example.com/team=shop
+                priorityClassName:
+                  type: string
+                  description: PriorityClass of the pods that are created from now on.
+                  maxLength: 253
+                imagePullSecrets:
+                  type: array
+                  description: Secrets with which new pods pull their image.
+                  maxItems: 16
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name:
+                        type: string
+                        description: Name of a Secret in the same namespace.
+                        minLength: 1
+                        maxLength: 253
                 autoscaling:
                   type: object
                   description: >-
@@ -384,6 +412,8 @@ spec:
             status:
               type: object
               description: The state of the cluster. Only the operator writes it.
+              # Without this, GitOps tools take a cluster for healthy before the operator has seen it.
+              default: {observedGeneration: -1}
               properties:
                 state:
                   type: string
@@ -499,6 +529,10 @@ spec:
                       type: string
                       format: date-time
                       description: When the last change began.
+                targetSpec:
+                  type: object
+                  description: Only v0.6 uses it.
+                  x-kubernetes-preserve-unknown-fields: true
                 formedAt:
                   type: string
                   format: date-time

@@ -169,8 +169,7 @@ spec:
                                     pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
                                   access:
                                     type: string
-                                    description: Whether the keys may be read, written or both.
-                                    default: readwrite
+                                    description: Whether the keys may be read, written or both. If it is not set, both.
                                     enum: [read, write, readwrite]
                             channels:
                               type: array

@@ -61,7 +61,7 @@ spec:
                   minLength: 1
                   maxLength: 128
                   x-kubernetes-validations:
-                    - rule: self.matches('^[A-Za-z0-9_][A-Za-z0-9_.-]*$')
+                    - rule: self.matches('^[A-Za-z0-9_][A-Za-z0-9_.-]*(@sha256:[0-9a-f]{64})?$')
                       messageExpression: >-
                         'tag is \'' + self + '\', but a tag may contain only letters, digits, \'_\', \'.\' and \'-\', such as 9.1.2'
                       message: a tag may contain only letters, digits, '_', '.' and '-', such as 9.1.2
@@ -77,7 +77,7 @@ spec:
                       message: 'digest must be sha256: and 64 lower-case hex digits'
                 version:
                   type: string
-                  description: Version of the valkey-server in the image, as major.minor or major.minor.patch. Clusters can run 8.0 to 9.1.
+                  description: Version of the valkey-server in the image, as major.minor or major.minor.patch. Clusters can run 8.0 to 9.x.
                   minLength: 1
                   maxLength: 64
                   x-kubernetes-validations:

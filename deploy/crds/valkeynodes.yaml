@@ -13,7 +13,7 @@ spec:
     plural: valkeynodes
     singular: valkeynode
     shortNames: [vkn]
-    categories: [valkey, all]
+    categories: [valkey]
   versions:
     - name: v1alpha1
       served: true
@@ -42,7 +42,9 @@ spec:
             metadata: {type: object}
             spec:
               type: object
-              required: [clusterName, shard, ordinal]
+              # A ValkeyNode of v0.6 keeps its own fields, and has no shard and ordinal until it is adopted.
+              x-kubernetes-preserve-unknown-fields: true
+              required: [clusterName]
               x-kubernetes-validations:
                 - rule: self.clusterName == oldSelf.clusterName
                   fieldPath: .clusterName

@@ -23,10 +23,10 @@ install_crds() {
     step_done
 }
 
-# kube_apply PATH: silent but for what goes wrong.
+# kube_apply PATH [OPTION]...: silent but for what goes wrong.
 kube_apply() {
     local output
-    output=$(kube apply -f "$1" 2>&1) || die "kubectl apply -f $1: $output"
+    output=$(kube apply -f "$@" 2>&1) || die "kubectl apply -f $1: $output"
 }
 
 # install_operator ARCHIVE: or brings a running one up to date. A tag that now means another image replaces no pod by
@@ -35,7 +35,7 @@ install_operator() {
     local archive=$1 result=running
     step "Operator"
     is_in_use "$archive" || load_image "$archive"
-    kube_apply "$ROOT/deploy/operator.yaml"
+    kube_apply "$ROOT/deploy/operator.yaml" --force # replaces a Deployment with another selector
     if ! is_in_use "$archive"; then
         kube -n "$OPERATOR_NAMESPACE" rollout restart "$OPERATOR_DEPLOYMENT" >/dev/null
         note_use "$archive"

@@ -105,7 +105,12 @@ final class ActionExecutor {
                 return result;
             }
         }
-        return switch (writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member))) {
+        Creation creation = writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member));
+        if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
+                && PodTemplate.IDS.stream().anyMatch(words::contains)) {
+            creation = writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, false));
+        }
+        return switch (creation) {
             case Creation.Made _ -> new ActionResult.Applied();
             case Creation.Existed(KubeObject pod)
             when pod.terminating() -> OwnedWriter.terminating(ResourceKind.POD, name);

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -60,6 +61,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final ReferencedSecrets secrets;
     private final EventWriter events;
     private final LoadPort load;
+    private final AdoptionPort adoption;
     private final Duration patience;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
@@ -74,6 +76,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.observer = new Observer(mirror, new LateReferences(api, mirror), known);
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
+        this.adoption = new V06Objects(api, mirror, secrets, clock);
         this.status = new StatusWriter(writer, mirror, clock);
         this.executor = new ActionExecutor(writer, status, mirror, known);
     }
@@ -114,8 +117,14 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return new Fabric8KubernetesPort(config, journal, clock, pace);
     }
 
+    /** Watches one namespace only, so that a Role is enough for all that is in namespaces. Call it before {@link #start}. */
+    public void restrictTo(String namespace) {
+        Stream.of(ResourceKind.values()).forEach(kind -> mirror.of(kind).restrictTo(namespace));
+    }
+
     /**
-     * Starts the watches and returns at once. The watches run until {@link #close} and reconnect after every failure.
+     * Starts the watches and returns at once. From then on it writes one thing by itself: it gives a member's pod its label back.
+     * The watches run until {@link #close} and reconnect after every failure.
      *
      * @param listener is called once for each cluster when all kinds have been listed, and then for each change
      */
@@ -254,6 +263,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public void announce(ClusterDeclaration owner, ClusterEvent event) {
         events.announce(owner, event);
+    }
+
+    @Override
+    public Optional<AdoptionPort> adoption() {
+        return Optional.of(adoption);
     }
 
     /** Returns the port for utilization and autoscaling. Use it only after {@link #awaitSynced} returned true. */

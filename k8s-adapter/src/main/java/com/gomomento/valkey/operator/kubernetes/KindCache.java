@@ -57,7 +57,7 @@ final class KindCache<T> {
 
     private final ResourceKind kind;
     private final Function<KubeObject, T> reader;
-    private final String path;
+    private volatile String path;
     private final Optional<String> selector;
     private final TreeMap<ObjectName, Slot<T>> slots = new TreeMap<>();
     private final Map<String, TreeMap<ObjectName, Cached<T>>> byOwner = new HashMap<>();
@@ -87,6 +87,10 @@ final class KindCache<T> {
         this.reader = reader;
         this.path = path;
         this.selector = selector;
+    }
+
+    void restrictTo(String namespace) {
+        path = kind.path(namespace);
     }
 
     /** The path that lists its objects, with these parameters. */

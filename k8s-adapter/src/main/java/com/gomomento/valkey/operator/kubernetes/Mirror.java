@@ -105,7 +105,7 @@ final class Mirror {
         return new ClusterKey(name.namespace(), name.name());
     }
 
-    private static Optional<ClusterDeclaration> readable(Decoded<ClusterDeclaration> decoded) {
+    static Optional<ClusterDeclaration> readable(Decoded<ClusterDeclaration> decoded) {
         return switch (decoded) {
             case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration value) -> Optional.of(value);
             case Decoded.Unusable<ClusterDeclaration> _ -> Optional.empty();

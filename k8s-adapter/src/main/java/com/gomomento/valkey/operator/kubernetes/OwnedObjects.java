@@ -176,7 +176,7 @@ final class OwnedObjects {
         return (Map<String, Object>) object.getOrDefault("metadata", Map.of());
     }
 
-    private static Map<String, Object> ownerReference(ClusterDeclaration owner) {
+    static Map<String, Object> ownerReference(ClusterDeclaration owner) {
         return Map.of(
                 "apiVersion",
                 ValkeyKind.API_VERSION,
@@ -198,7 +198,7 @@ final class OwnedObjects {
     }
 
     private static Map<String, Object> port(String name, int number) {
-        return Map.of("name", name, "port", number, "targetPort", name, "protocol", "TCP");
+        return Map.of("name", name, "port", number, "targetPort", number, "protocol", "TCP");
     }
 
     private static boolean hasPort(KubeObject spec, String name, int number) {

@@ -27,9 +27,12 @@ final class PodPlacement {
     static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
         SortedMap<String, Object> term = new TreeMap<>();
         List<String> zones = member.spec().placement().zones();
+        List<Map<String, Object>> labels = new ArrayList<>();
         if (!zones.isEmpty()) {
-            term.put("matchExpressions", List.of(Map.of("key", ZONE, "operator", "In", "values", zones)));
+            labels.add(Map.of("key", ZONE, "operator", "In", "values", zones));
         }
+        labels.add(Map.of("key", "kubernetes.io/os", "operator", "In", "values", List.of("linux")));
+        term.put("matchExpressions", labels);
         if (!member.avoids().isEmpty()) {
             // Kubernetes allows one value in each requirement on a field.
             term.put(
@@ -40,13 +43,10 @@ final class PodPlacement {
                             .toList());
         }
         SortedMap<String, Object> affinity = new TreeMap<>();
-        if (!term.isEmpty()) {
-            affinity.put(
-                    "nodeAffinity",
-                    Map.of(
-                            "requiredDuringSchedulingIgnoredDuringExecution",
-                            Map.of("nodeSelectorTerms", List.of(term))));
-        }
+
+        affinity.put(
+                "nodeAffinity",
+                Map.of("requiredDuringSchedulingIgnoredDuringExecution", Map.of("nodeSelectorTerms", List.of(term))));
         affinity.put(
                 "podAntiAffinity",
                 Map.of(

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
@@ -32,6 +33,9 @@ final class PodTemplate {
     /** The name of the server's container. */
     static final String CONTAINER = "valkey";
 
+    /** The fields of a pod that name a user or a group. */
+    static final List<String> IDS = List.of("runAsUser", "runAsGroup", "fsGroup");
+
     /** User and group of the server in the official images. */
     private static final int VALKEY_ID = 999;
 
@@ -52,16 +56,41 @@ final class PodTemplate {
             Optional.of("NoSchedule"),
             OptionalLong.empty());
 
+    private static final String ISTIO = "sidecar.istio.io/inject";
     private static final int READABLE_BY_GROUP = 0440;
 
     private PodTemplate() {}
 
     static Map<String, Object> pod(ClusterDeclaration owner, CreateMember member) {
+        return pod(owner, member, true);
+    }
+
+    /** Without {@code fixedIds}, the platform has to choose user and group, as OpenShift does. */
+    static Map<String, Object> pod(ClusterDeclaration owner, CreateMember member, boolean fixedIds) {
         ClusterKey key = owner.key();
-        Map<String, Object> pod = OwnedObjects.object(
-                ResourceKind.POD, owner, Names.member(key, member.name()), Map.of("spec", spec(key, member)));
-        OwnedObjects.withLabels(pod, member.labels());
-        OwnedObjects.metadata(pod).put("annotations", member.annotations());
+        PodOptions options = owner.podOptions();
+        Map<String, Object> spec = spec(key, member);
+        spec.put("securityContext", podSecurity(fixedIds));
+        options.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
+        if (!options.imagePullSecrets().isEmpty()) {
+            spec.put(
+                    "imagePullSecrets",
+                    options.imagePullSecrets().stream()
+                            .map(name -> Map.of("name", name))
+                            .toList());
+        }
+        SortedMap<String, String> labels = new TreeMap<>(options.labels());
+        labels.putAll(member.labels());
+        // The operator is outside of any mesh, and could not reach members in a strict one. Users may opt in.
+        SortedMap<String, String> annotations = member.annotations();
+        annotations.putIfAbsent("linkerd.io/inject", "disabled");
+        if (!annotations.containsKey(ISTIO)) {
+            labels.putIfAbsent(ISTIO, "false");
+        }
+        Map<String, Object> pod =
+                OwnedObjects.object(ResourceKind.POD, owner, Names.member(key, member.name()), Map.of("spec", spec));
+        OwnedObjects.withLabels(pod, labels);
+        OwnedObjects.metadata(pod).put("annotations", annotations);
         return pod;
     }
 
@@ -77,7 +106,7 @@ final class PodTemplate {
         spec.put("shareProcessNamespace", true);
         spec.put("automountServiceAccountToken", false);
         spec.put("enableServiceLinks", false);
-        spec.put("securityContext", podSecurity());
+
         spec.put("containers", List.of(container(member)));
         spec.put(
                 "volumes",
@@ -121,7 +150,10 @@ final class PodTemplate {
                 "ports",
                 List.of(
                         Map.of("name", "client", "containerPort", ServerConfig.CLIENT_PORT),
-                        Map.of("name", "bus", "containerPort", ServerConfig.BUS_PORT)));
+                        Map.of("name", "bus", "containerPort", ServerConfig.BUS_PORT),
+                        // NetworkPolicies that were written for v0.6 use these names.
+                        Map.of("name", "valkey", "containerPort", ServerConfig.CLIENT_PORT),
+                        Map.of("name", "valkey-bus", "containerPort", ServerConfig.BUS_PORT)));
         Resources resources = member.spec().server().resources();
         container.put("resources", resources(resources.cpu(), resources.memory()));
         // A server with TLS logs a warning for each client that leaves without a handshake, but not on its bus.
@@ -175,13 +207,13 @@ final class PodTemplate {
         return Map.of("requests", amounts, "limits", amounts);
     }
 
-    private static Map<String, Object> podSecurity() {
-        return Map.of(
-                "runAsNonRoot", true,
-                "runAsUser", VALKEY_ID,
-                "runAsGroup", VALKEY_ID,
-                "fsGroup", VALKEY_ID,
-                "seccompProfile", Map.of("type", "RuntimeDefault"));
+    private static Map<String, Object> podSecurity(boolean fixedIds) {
+        Map<String, Object> security =
+                new TreeMap<>(Map.of("runAsNonRoot", true, "seccompProfile", Map.of("type", "RuntimeDefault")));
+        if (fixedIds) {
+            IDS.forEach(field -> security.put(field, VALKEY_ID));
+        }
+        return security;
     }
 
     private static Map<String, Object> containerSecurity() {

@@ -35,13 +35,18 @@ final class Readers {
      * @param declaration the user's spec
      * @param status the last published status
      * @param resource the object for the status writer, which reads the transition times of conditions from it
-     * @param heldByFinalizer true if it is being deleted, and the garbage collector is not at work on it
+     * @param finalizers {@code metadata.finalizers}
      */
     record ClusterSeen(
             Decoded<ClusterDeclaration> declaration,
             Optional<ClusterStatus> status,
             CustomObject resource,
-            boolean heldByFinalizer) {
+            List<String> finalizers) {
+
+        /** True if it is being deleted, and the garbage collector is not at work on it. */
+        boolean heldByFinalizer() {
+            return resource.deleting() && Collections.disjoint(finalizers, List.of("foregroundDeletion", "orphan"));
+        }
 
         /** True if its Service has to name pods that are not Ready. */
         boolean servesUnready() {
@@ -94,9 +99,7 @@ final class Readers {
                 declaration,
                 ResourceDecoder.clusterStatus(resource),
                 resource,
-                object.terminating()
-                        && Collections.disjoint(
-                                object.metadata().words("finalizers"), List.of("foregroundDeletion", "orphan")));
+                object.metadata().words("finalizers"));
     }
 
     static Decoded<NodeRecord> node(KubeObject object) {

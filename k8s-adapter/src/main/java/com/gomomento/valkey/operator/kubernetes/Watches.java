@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -205,8 +206,11 @@ final class Watches implements AutoCloseable {
 
     private <T> void logIfUnreadable(ResourceKind kind, Cached<T> object) {
         boolean ours = object.owner().isPresent() || kind.labelSelector().isEmpty();
+        // The ValkeyNodes of v0.6 can be read once they are adopted.
+        boolean ofV06 =
+                kind == ResourceKind.NODE && sentence(object.value()).equals(Optional.of(ResourceDecoder.NODE_OF_V06));
         sentence(object.value())
-                .filter(_ -> ours)
+                .filter(_ -> ours && !ofV06)
                 .ifPresent(sentence -> log(Journal.Level.WARN, "object can't be read", kind, object.name(), sentence));
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -71,6 +72,7 @@ public final class Main {
                 key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
+        config.watchNamespace().ifPresent(kubernetes::restrictTo);
         kubernetes.start(fleet::wake);
         while (true) {
             Thread.sleep(HEALTH_CHECK);
@@ -105,9 +107,14 @@ public final class Main {
         String namespace = ownNamespace();
         while (true) {
             try {
-                return Optional.of(OperatorConfig.parse(kubernetes
+                Map<String, String> data = new TreeMap<>(kubernetes
                         .readConfigMap(namespace, OperatorConfig.CONFIG_MAP)
-                        .orElseGet(TreeMap::new)));
+                        .orElseGet(TreeMap::new));
+                // v0.6 read this setting from its environment.
+                Optional.ofNullable(System.getenv("DEFAULT_ZONE_SPREAD"))
+                        .filter(spread -> !spread.isEmpty())
+                        .ifPresent(spread -> data.put(OperatorConfig.DEFAULT_ZONE_SPREAD, spread));
+                return Optional.of(OperatorConfig.parse(data));
             } catch (KubernetesUnavailableException e) {
                 LOG.atWarn()
                         .addKeyValue("error", String.valueOf(e.getMessage()))

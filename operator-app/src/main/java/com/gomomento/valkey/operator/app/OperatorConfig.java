@@ -11,13 +11,14 @@ import java.util.stream.Stream;
  *
  * @param defaultZoneSpread for clusters without a {@code zoneSpread} of their own; {@code bestEffort} by default
  * @param metricsPort 1024 to 65535; by default no port is open
+ * @param watchNamespace the only namespace to look after; all by default
  */
-record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPort) {
+record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPort, Optional<String> watchNamespace) {
 
     /** The name of the ConfigMap. It is in the operator's own namespace. */
     static final String CONFIG_MAP = "valkey-operator-config";
 
-    private static final String DEFAULT_ZONE_SPREAD = "defaultZoneSpread";
+    static final String DEFAULT_ZONE_SPREAD = "defaultZoneSpread";
 
     /**
      * Reads the ConfigMap's data. Unknown keys are ignored, because they may belong to another version.
@@ -31,7 +32,9 @@ record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPor
                 .filter(value -> value.word().equals(spread))
                 .findFirst()
                 .map(value -> new OperatorConfig(
-                        value, port(data.getOrDefault("metricsPort", "").strip())))
+                        value,
+                        port(data.getOrDefault("metricsPort", "").strip()),
+                        namespace(data.getOrDefault("watchNamespace", "").strip())))
                 .orElseThrow(() -> new IllegalArgumentException(DEFAULT_ZONE_SPREAD + " of ConfigMap " + CONFIG_MAP
                         + " is '" + spread + "', allowed is bestEffort or required"));
     }
@@ -46,5 +49,13 @@ record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPor
                 "metricsPort of ConfigMap " + CONFIG_MAP + " is '" + text
                         + "', allowed is 1024 to 65535, or 0 for none");
         return Optional.of(port);
+    }
+
+    private static Optional<String> namespace(String text) {
+        Check.that(
+                text.matches("[a-z0-9-]{0,63}"),
+                "watchNamespace of ConfigMap " + CONFIG_MAP + " is '" + text
+                        + "', allowed is the name of one namespace");
+        return Optional.of(text).filter(name -> !name.isEmpty());
     }
 }

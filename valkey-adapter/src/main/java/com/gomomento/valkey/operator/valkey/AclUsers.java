@@ -131,6 +131,14 @@ final class AclUsers implements UsersPort {
         return tell(servers, _ -> List.of(List.of("ACL", "LOAD")));
     }
 
+    @Override
+    public SortedMap<NodeName, ActionResult> loadAs(String user, List<Target> servers) {
+        return fanOut.byName(
+                servers,
+                settings.longestAction(),
+                server -> Optional.of(SocketProbe.tellAs(user, server, List.of("ACL", "LOAD"), settings.observe())));
+    }
+
     private static List<List<String>> commands(ServerUsers.Changes changes) {
         List<List<String>> commands = new ArrayList<>();
         changes.set().forEach(account -> commands.add(setUser(account)));

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
+import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,6 +62,30 @@ final class SocketProbe {
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.of(failure(e, ignored, limit));
+        }
+    }
+
+    /** Sends one command as another user, with the target's password, over a connection of its own. */
+    static ActionResult tellAs(String user, Target target, List<String> command, Duration limit) {
+        try (Socket wire = new Socket()) {
+            wire.connect(new InetSocketAddress(target.ip(), target.port()), Math.toIntExact(limit.toMillis()));
+            wire.setSoTimeout(Math.toIntExact(limit.toMillis()));
+            Socket socket = target.tls().isPresent()
+                    ? TlsSockets.secure(wire, target.tls().get())
+                    : wire;
+            // One after the other, or the command would run as the default user if the login fails.
+            for (List<String> words :
+                    List.of(List.of("AUTH", user, target.password().reveal()), command)) {
+                socket.getOutputStream().write(Resp.encode(List.of(words), StandardCharsets.UTF_8));
+                String answer = line(socket, System.nanoTime() + limit.toNanos());
+                // A complaint about an ACL file may quote its lines, with their hashes.
+                if (!answer.startsWith("+")) {
+                    return new ActionResult.Rejected(words(answer, target).replaceAll("\\p{XDigit}{64}", "[redacted]"));
+                }
+            }
+            return new ActionResult.Applied();
+        } catch (IOException e) {
+            return new ActionResult.Unknown(String.valueOf(e.getMessage()));
         }
     }
 

@@ -4,10 +4,13 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +41,7 @@ import java.util.TreeMap;
  * @param rotation the annotation {@link #ROTATE}; empty without it
  * @param dnsDomain of the Kubernetes that it is in
  * @param requests its annotations with the operator's prefix
+ * @param podOptions further fields of its pods
  */
 public record ClusterDeclaration(
         ClusterKey key,
@@ -59,10 +63,14 @@ public record ClusterDeclaration(
         Tls tls,
         String rotation,
         String dnsDomain,
-        SortedMap<String, String> requests) {
+        SortedMap<String, String> requests,
+        PodOptions podOptions) {
 
     /** Annotation: each new value asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
+
+    /** Annotation: a time. From then on, pods that are older are replaced in a roll. */
+    public static final String RESTART = SpecResolver.RESERVED_PREFIX + "restart-at";
 
     /** Copies the collections. */
     public ClusterDeclaration {
@@ -75,7 +83,7 @@ public record ClusterDeclaration(
         podAnnotations = Check.sortedCopy(podAnnotations);
     }
 
-    /** Creates a declaration without further annotations. */
+    /** Creates a declaration without further annotations and fields for pods. */
     public ClusterDeclaration(
             ClusterKey key,
             String uid,
@@ -116,7 +124,8 @@ public record ClusterDeclaration(
                 tls,
                 rotation,
                 dnsDomain,
-                new TreeMap<>());
+                new TreeMap<>(),
+                PodOptions.NONE);
     }
 
     /** Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords. */
@@ -233,6 +242,17 @@ public record ClusterDeclaration(
                 tls,
                 otherRotation,
                 otherDomain,
-                otherRequests);
+                otherRequests,
+                podOptions);
+    }
+
+    /** Returns the time in the annotation {@link #RESTART}; empty without it, or if it is no RFC 3339 time. */
+    public Optional<Instant> restartAt() {
+        try {
+            return Optional.ofNullable(requests.get(RESTART))
+                    .map(time -> OffsetDateTime.parse(time.strip()).toInstant());
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -4,8 +4,10 @@ import com.gomomento.valkey.operator.core.declare.ConfigChain.Sourced;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -99,11 +101,27 @@ public final class SpecResolver {
                 server.get(),
                 placement,
                 users.resolved(),
-                declaration.podAnnotations(),
+                podAnnotations(),
                 declaration.endpoint(declaration
                         .tlsSecret()
                         .map(name -> catalog.secrets().get(name))
                         .map(Catalog.Secret::fingerprint))));
+    }
+
+    /** Pods note their options, so that a pod that can't start is made anew when these change, as it is for new annotations. */
+    private SortedMap<String, String> podAnnotations() {
+        SortedMap<String, String> annotations = new TreeMap<>(declaration.podAnnotations());
+        PodOptions options = declaration.podOptions();
+        if (!options.equals(PodOptions.NONE)) {
+            annotations.put(
+                    RESERVED_PREFIX + "options",
+                    Fingerprint.of(
+                                    options.labels().toString(),
+                                    options.priorityClassName().orElse(""),
+                                    options.imagePullSecrets().toString())
+                            .hex());
+        }
+        return annotations;
     }
 
     private void checkCluster() {

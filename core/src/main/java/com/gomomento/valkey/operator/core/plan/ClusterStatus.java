@@ -37,6 +37,7 @@ public record ClusterStatus(
         String endpoint) {
 
     public static final String PROGRESSING = "Progressing";
+    public static final String STALLED = "Stalled";
     public static final String DATA_LOST = "DataLost";
     public static final String OUT_OF_MEMORY = "OutOfMemory";
 

@@ -61,6 +61,12 @@ public final class Markers {
     /** Annotation: when the operator last tried to move the member away from others, in seconds since 1970, and among which machines. */
     public static final String MOVE_TRIED = PREFIX + "move-tried";
 
+    /** Annotation: the pod, or the ValkeyCluster, was made by v0.6 and has been adopted. */
+    public static final String ADOPTED = PREFIX + "adopted";
+
+    /** Label: what v0.6 calls {@link #SHARD}. */
+    public static final String SHARD_INDEX = PREFIX + "shard-index";
+
     /** Label: index of the shard. It never changes. */
     public static final String SHARD = PREFIX + "shard";
 
@@ -118,6 +124,7 @@ public final class Markers {
 
     /** Returns the labels that a member's pod has in addition to those of its cluster. They never change. */
     public static Map<String, String> own(ShardId shard, NodeName node) {
-        return Map.of(SHARD, Integer.toString(shard.index()), NODE, node.value());
+        String index = Integer.toString(shard.index());
+        return Map.of(SHARD, index, SHARD_INDEX, index, NODE, node.value());
     }
 }

@@ -69,6 +69,11 @@ public interface KubernetesPort {
      */
     ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status);
 
+    /** Returns the means to adopt clusters of v0.6. */
+    default Optional<AdoptionPort> adoption() {
+        return Optional.empty();
+    }
+
     /** Records an Event on the ValkeyCluster. Returns at once; an Event that can't be written is dropped. */
     default void announce(ClusterDeclaration owner, ClusterEvent event) {}
 

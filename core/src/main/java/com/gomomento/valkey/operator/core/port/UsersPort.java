@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** What the core needs to keep the users of running servers. Every call ends by a deadline, and asks its servers in parallel. */
@@ -25,4 +26,9 @@ public interface UsersPort {
 
     /** Lets servers read the file that their pods have now ({@code ACL LOAD}), and returns a result for each. */
     SortedMap<NodeName, ActionResult> load(List<Target> servers);
+
+    /** Like {@link #load}, logged in as another user with each target's password. For servers that don't know the operator yet. */
+    default SortedMap<NodeName, ActionResult> loadAs(String user, List<Target> servers) {
+        return new TreeMap<>();
+    }
 }

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -71,6 +72,15 @@ final class AccessStep {
         if (view().isCollected(declaration())) {
             return new Result(AccessReport.NONE, ledger);
         }
+        if (resolution instanceof Resolution.Unusable) {
+            // Log alerts that were written for v0.6 match these words.
+            References.missing(declaration(), catalog())
+                    .forEach(missing -> warn(
+                            "operator.controller",
+                            "reference cannot be resolved",
+                            "error",
+                            kind(missing.kind()) + " \"" + missing.name() + "\" not found"));
+        }
         AccessLedger known = ledger.access();
         Optional<UsersStep> users = context.valkey().users().map(port -> new UsersStep(this, port, known));
         Optional<TlsStep> tls = context.valkey()
@@ -92,6 +102,14 @@ final class AccessStep {
                                 Refusals.next(next.refusals(), writes, context.now()),
                                 next.pending(),
                                 next.directives()));
+    }
+
+    private static String kind(References.Kind kind) {
+        return switch (kind) {
+            case CONFIG -> "ValkeyConfig";
+            case IMAGE -> "ValkeyImage";
+            case ROLE -> "ValkeyRole";
+        };
     }
 
     Context context() {
@@ -122,6 +140,13 @@ final class AccessStep {
     /** True if a member has answered with this node id. What is remembered of any other server does not count. */
     boolean answersAs(NodeName member, NodeId server) {
         return servers.containsKey(member) && id(member).equals(server);
+    }
+
+    /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */
+    boolean isAdopted(NodeName member) {
+        return Optional.ofNullable(view().pods().get(member))
+                .filter(pod -> pod.annotations().containsKey(Markers.ADOPTED))
+                .isPresent();
     }
 
     /** Returns the members whose servers run, or may be reading their files just now. */

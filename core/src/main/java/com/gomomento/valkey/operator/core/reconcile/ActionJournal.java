@@ -48,13 +48,25 @@ final class ActionJournal {
 
     /** Returns the warning about a write that is not known to have been made. */
     static Optional<Journal.Entry> failure(ClusterKey key, String action, ActionResult result) {
-        Optional<String> error = switch (result) {
+        return error(result)
+                .map(words -> of(
+                        Journal.Level.WARN,
+                        key,
+                        CONTROLLER,
+                        "reconcile error, requeuing",
+                        "action",
+                        action,
+                        "error",
+                        words));
+    }
+
+    /** Returns why an action is not known to have been done. */
+    static Optional<String> error(ActionResult result) {
+        return switch (result) {
             case ActionResult.Rejected(String reason) -> Optional.of(reason);
             case ActionResult.Unknown(String reason) -> Optional.of(reason);
             case ActionResult.Applied _, ActionResult.AlreadyDone _, ActionResult.Told _ -> Optional.empty();
         };
-        return error.map(words -> of(
-                Journal.Level.WARN, key, CONTROLLER, "reconcile error, requeuing", "action", action, "error", words));
     }
 
     /** Returns the line for a write to a Secret. */

@@ -106,6 +106,12 @@ public final class ReconcileLoop {
      */
     public Outcome step(ClusterKey key, Ledger ledger, InstantSource clock) {
         Instant now = clock.instant();
+        Optional<Duration> adopting = kubernetes
+                .adoption()
+                .flatMap(port -> new Adoption(port, kubernetes, valkey, journal, defaultZoneSpread).step(key, now));
+        if (adopting.isPresent()) {
+            return new Outcome(ledger, adopting.get(), false);
+        }
         return switch (kubernetes.observe(key)) {
             case KubernetesPort.Gone ignored -> {
                 UrgentFailovers.letGo(valkey, key);

@@ -73,6 +73,7 @@ final class TlsStep {
         Examination secret = TlsSecret.validate(step.declaration(), step.catalog(), port::examine, now);
         Optional<Renewal> renewal = mounted.flatMap(this::renewal);
         Set<NodeName> members = step.members();
+        members.removeIf(step::isAdopted);
         Set<NodeName> lagging = new TreeSet<>(members);
         renewal.ifPresent(files -> load(files.offered()).forEach(lagging::remove));
         Optional<MountedCertificates> next = mounted;
@@ -124,7 +125,8 @@ final class TlsStep {
     /** Returns the servers that use these files afterwards. */
     private List<NodeName> load(Examination.Sound offered) {
         handshake(Stream.concat(
-                        step.servers().keySet().stream().filter(name -> !checks.containsKey(name)),
+                        step.servers().keySet().stream()
+                                .filter(name -> !checks.containsKey(name) && !step.isAdopted(name)),
                         checks.keySet().stream()
                                 .filter(name -> !check(name).due().isAfter(context.now()))
                                 .sorted(Comparator.comparing(name -> check(name).due())))

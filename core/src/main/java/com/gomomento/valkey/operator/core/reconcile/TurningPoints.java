@@ -38,7 +38,8 @@ final class TurningPoints {
                 before.map(ClusterStatus::conditions).orElse(List.of());
         after.conditions().stream()
                 .filter(condition -> condition.holds() && !known.contains(condition))
-                .filter(condition -> !Set.of("Ready", ClusterStatus.PROGRESSING).contains(condition.type()))
+                .filter(condition -> !Set.of("Ready", ClusterStatus.PROGRESSING, ClusterStatus.STALLED)
+                        .contains(condition.type()))
                 .forEach(condition -> events.add(new ClusterEvent(true, condition.type(), condition.message())));
 
         String said = before.map(ClusterStatus::message).orElse("");

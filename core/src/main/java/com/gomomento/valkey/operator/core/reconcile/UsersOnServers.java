@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives running servers the users of a file, and believes it only when they list them. */
 final class UsersOnServers {
@@ -149,6 +150,12 @@ final class UsersOnServers {
         listed.forEach((name, users) -> Optional.of(users)
                 .filter(ServerUsers::changeable)
                 .flatMap(_ -> rulings.asListed(name, accounts))
+                .map(wanted -> Stream.concat(
+                                wanted.stream(),
+                                users.accounts().stream()
+                                        .filter(user ->
+                                                user.name().startsWith(Adoption.OLD_USERS) && step.isAdopted(name)))
+                        .toList())
                 .map(wanted -> users.changesTo(new ServerUsers(wanted, replication)))
                 .ifPresent(change -> {
                     if (change.isEmpty()) {

@@ -283,8 +283,7 @@ class SpecResolverTest {
 
         assertThat(sentence())
                 .isEqualTo(
-                        "valkey of ValkeyConfig 'production' sets 'hz' twice, in different cases, but the server ignores"
-                                + " case");
+                        "valkey of ValkeyConfig 'production' sets 'hz' twice, under different names or spellings; remove one");
     }
 
     @ParameterizedTest

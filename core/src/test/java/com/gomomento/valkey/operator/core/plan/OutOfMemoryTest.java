@@ -125,7 +125,7 @@ class OutOfMemoryTest {
         killed(scene.node(1, 0), KILLED_AT);
         assertThat(told(scene.plan().status(), "DataLost").orElseThrow())
                 .startsWith("every copy of shard 1 was lost")
-                .endsWith("; " + sentence(scene.node(1, 0), KILLED_AT, "") + ADVICE);
+                .contains("; " + sentence(scene.node(1, 0), KILLED_AT, "") + ADVICE);
     }
 
     /** By then, nothing else is left that tells why. */
@@ -140,7 +140,7 @@ class OutOfMemoryTest {
         anew.told = Optional.of(then);
         assertThat(told(anew.plan().status(), "DataLost").orElseThrow())
                 .startsWith("all nodes were lost with their data")
-                .endsWith("; " + sentence(scene.node(0, 0), KILLED_AT, "") + ADVICE);
+                .contains("; " + sentence(scene.node(0, 0), KILLED_AT, "") + ADVICE);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -15,6 +16,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -23,6 +25,10 @@ import java.util.function.Function;
  * So every field is checked again, and an unreadable one gives a sentence for people.
  */
 public final class ResourceDecoder {
+
+    /** Why a ValkeyNode of v0.6 can't be read. */
+    public static final String NODE_OF_V06 =
+            "v0.6 made it, and only a cluster with its finalizer valkey.gomomento.com/cleanup is adopted";
 
     private ResourceDecoder() {}
 
@@ -120,7 +126,14 @@ public final class ResourceDecoder {
                         spec.object("tls").word("clientAuth", Words.CLIENT_AUTH).orElse(Tls.ClientAuth.NONE),
                         spec.object("tls").flag("certificateUsers")),
                 "",
-                Endpoint.PLAIN.dnsDomain());
+                Endpoint.PLAIN.dnsDomain(),
+                new TreeMap<>(),
+                new PodOptions(
+                        spec.textMap("podLabels"),
+                        spec.text("priorityClassName"),
+                        spec.objects("imagePullSecrets").stream()
+                                .map(secret -> secret.requiredText("name"))
+                                .toList()));
     }
 
     /**
@@ -207,6 +220,9 @@ public final class ResourceDecoder {
 
     private static NodeRecord readNode(CustomObject object, Fields root) {
         Fields spec = root.object("spec");
+        if (spec.has("shardIndex") && !spec.has("shard")) {
+            throw new UnreadableFieldException(NODE_OF_V06);
+        }
         return new NodeRecord(
                 new NodeName(object.name()),
                 object.uid(),

@@ -44,6 +44,7 @@ class SchemaTest {
     /** Fields in the schemas that this version doesn't read. They are for people. */
     private static final List<String> NOT_READ = List.of(
             "status.ready",
+            "status.targetSpec",
             "status.selector",
             "status.conditions[0].lastTransitionTime",
             "status.conditions[0].observedGeneration",
@@ -237,7 +238,7 @@ class SchemaTest {
                 Optional<String> node = sentence(ResourceDecoder.node(resource));
                 yield node.isEmpty()
                                 && ResourceDecoder.clusterNameOfNode(resource).isEmpty()
-                        ? Optional.of("spec.clusterName is a list, allowed is text")
+                        ? Optional.of("spec.clusterName is an object, allowed is text")
                         : node;
             }
             case CONFIG -> sentence(ResourceDecoder.config(resource));

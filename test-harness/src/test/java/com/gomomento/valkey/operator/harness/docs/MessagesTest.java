@@ -214,6 +214,7 @@ class MessagesTest {
                         CORE.resolve("declare"),
                         CORE.resolve("access"),
                         CORE.resolve("directive"),
+                        CORE.resolve("reconcile/AdoptionMessages.java"),
                         EXAMINER)
                 .flatMap(part -> SourceTexts.below(part).stream())
                 .filter(MessagesTest::isSeen)

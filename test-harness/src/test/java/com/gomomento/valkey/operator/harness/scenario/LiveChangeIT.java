@@ -102,7 +102,7 @@ class LiveChangeIT {
         checks.replacedThough(lost, "Invalid", LIMIT);
         assertEverywhere(cluster, "hz", "20");
 
-        wish(scenario, Map.of("hz", "20"));
+        wish(scenario, Map.of("hz", "20", "locale-collate", "C"));
         checks.settled(LIMIT);
         assertEverywhere(cluster, "hz", "20");
         Set<String> after = names(cluster);

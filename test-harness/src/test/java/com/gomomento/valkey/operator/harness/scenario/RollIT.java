@@ -168,7 +168,7 @@ class RollIT {
         scenario.change(
                 ValkeyKind.CONFIG,
                 scenario.plainConfig(),
-                Map.of("valkey", Collections.singletonMap("databases", null)));
+                Map.of("valkey", Collections.singletonMap("loadmodule", null)));
         checks.settled(FORMING);
         assertThat(cluster.livePods())
                 .extracting(pod -> pod.getMetadata().getName())

@@ -78,7 +78,13 @@ public final class BookkeepingRule implements Rule {
         mark(pod, labels, ours, draft);
         // In an action of its own. Services select by labels, which must not wait until the API server accepts an
         // annotation of the user.
-        mark(pod, new TreeMap<>(), users, draft);
+        SortedMap<String, String> usersLabels = new TreeMap<>();
+        situation
+                .declaration()
+                .podOptions()
+                .labels()
+                .forEach((name, value) -> wish(name, value, pod.labels(), usersLabels));
+        mark(pod, usersLabels, users, draft);
         if (!users.isEmpty()) {
             draft.because(Reason.Kind.PROGRESS, "setting annotations on pod " + pod.name());
         }

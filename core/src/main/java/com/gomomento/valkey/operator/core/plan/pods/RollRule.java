@@ -146,7 +146,7 @@ public final class RollRule implements Rule {
     private static boolean outdated(Member member, Situation situation) {
         return (!situation.inputs().hasCurrentTemplate(member) && !InPlaceResize.applies(member, situation))
                 || situation.inputs().directives().needsPod(member)
-                || situation.inputs().notice(member).isPresent();
+                || situation.inputs().mustLeave(member);
     }
 
     private static void replace(Shard shard, Member old, Situation situation, Draft draft) {

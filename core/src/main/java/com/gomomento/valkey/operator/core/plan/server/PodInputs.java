@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
  * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
  * @param surroundings the machines, of which some want their pods gone
+ * @param restartAt pods from before this time are replaced
  */
 public record PodInputs(
         ClusterSpec spec,
@@ -41,10 +43,12 @@ public record PodInputs(
         Optional<AclFile> accessFile,
         Optional<String> access,
         Fingerprint fingerprint,
-        Surroundings surroundings) {
+        Surroundings surroundings,
+        Optional<Instant> restartAt) {
 
     /** Compares the spec with the existing pods and servers. */
-    public static PodInputs of(ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster) {
+    public static PodInputs of(
+            ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster, Optional<Instant> restartAt) {
         SortedMap<ShardId, ServerSpec> downgrades =
                 Downgrade.refused(spec, cluster.members().values());
         Templates templates = new Templates(spec, cluster.formed(), downgrades, cluster.kubernetes());
@@ -67,7 +71,8 @@ public record PodInputs(
                         .filter(_ -> cluster.access().users().isEmpty())
                         .map(file -> file.fingerprint().hex()),
                 Fingerprint.of(templates.fingerprint().hex(), templates.origin().hex(), directivesForNew),
-                cluster.kubernetes().surroundings());
+                cluster.kubernetes().surroundings(),
+                restartAt.filter(cluster.now()::isAfter));
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */
@@ -100,9 +105,15 @@ public record PodInputs(
 
     /** True if a member runs, or will run, with the image, configuration and placement of the spec, and may stay on its machine. */
     public boolean isUpToDate(Member member) {
-        return hasCurrentTemplate(member)
-                && directives.reached(member)
-                && notice(member).isEmpty();
+        return hasCurrentTemplate(member) && directives.reached(member) && !mustLeave(member);
+    }
+
+    /** True if a member is replaced whatever it was made from: its machine is drained, or the user has asked for a restart. */
+    public boolean mustLeave(Member member) {
+        return notice(member).isPresent()
+                || member.pod()
+                        .flatMap(pod -> restartAt.filter(pod.createdAt()::isBefore))
+                        .isPresent();
     }
 
     /** Returns the taint because of which a member has to leave its machine. */

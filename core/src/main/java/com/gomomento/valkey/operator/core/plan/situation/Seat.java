@@ -32,7 +32,7 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .thenComparing(Member::outlivesPod)
                 .thenComparing(member -> !inputs.hasCurrentTemplate(member))
                 .thenComparing(member -> !inputs.directives().reached(member))
-                .thenComparing(member -> inputs.notice(member).isPresent())
+                .thenComparing(inputs::mustLeave)
                 .thenComparing(member -> isMovedAway(member, members))
                 .thenComparing(member -> !member.ownsSlots())
                 .thenComparing(member -> !member.live())

@@ -98,7 +98,8 @@ public record Situation(
                         .users()
                         .map(AccessReport.Users::file)
                         .orElseGet(() -> accessFile(spec, basis, cluster.kubernetes())),
-                cluster);
+                cluster,
+                declaration.restartAt());
         List<Member> misplaced = MisplacedPrimaries.of(cluster, spec.shards());
         Map<ShardId, Shard> shards = Shards.of(cluster, inputs, misplaced);
         boolean quorum = quorum(cluster, shards, misplaced);

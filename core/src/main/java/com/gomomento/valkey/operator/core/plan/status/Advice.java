@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.directive.Syntax;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -35,6 +36,12 @@ public final class Advice {
         }
         if ("yes".equals(server.directives().get("appendonly"))) {
             sentences.add("appendonly is yes, but its file is lost with the pod; only replicas keep data");
+        }
+        String restart = situation.declaration().requests().get(ClusterDeclaration.RESTART);
+        if (restart != null && situation.declaration().restartAt().isEmpty()) {
+            sentences.add("annotation " + ClusterDeclaration.RESTART + " is '"
+                    + restart.substring(0, Math.min(64, restart.length()))
+                    + "', allowed is a time such as 2026-12-01T03:00:00Z");
         }
         return sentences.isEmpty()
                 ? Optional.empty()

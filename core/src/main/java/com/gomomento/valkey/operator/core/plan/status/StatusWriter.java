@@ -246,6 +246,10 @@ public final class StatusWriter {
         memoryRisk.ifPresent(
                 sentence -> conditions.add(new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", sentence)));
         conditions.addAll(others);
+        if (state == ClusterState.INVALID || state == ClusterState.FAILED) {
+            // Flux and other users of kstatus stop waiting when they see this.
+            conditions.add(new Condition(ClusterStatus.STALLED, true, reason, message));
+        }
         return conditions;
     }
 }

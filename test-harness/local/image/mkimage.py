@@ -32,6 +32,7 @@ def parse_arguments():
     parser.add_argument("--layer", required=True, action="append", help="a folder; may be given several times")
     parser.add_argument("--time", required=True, type=int, help="the time of every file, in seconds since 1970")
     parser.add_argument("--env", default=[], action="append", help="NAME=VALUE")
+    parser.add_argument("--architecture", default="amd64", help="of its programs")
     parser.add_argument("--user", default="", help="UID or UID:GID")
     parser.add_argument("--entrypoint", default=[], action="append", help="one word of it")
     return parser.parse_args()
@@ -73,7 +74,7 @@ def add(tar, folder, name, time):
 
 def write_archive(arguments, layers):
     config = as_json({
-        "architecture": "amd64",
+        "architecture": arguments.architecture,
         "os": "linux",
         "config": {
             "Env": ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", *arguments.env],

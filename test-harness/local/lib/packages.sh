@@ -77,7 +77,7 @@ debian_apt() {
 }
 
 debian_apt_alone() {
-    local suite=$1 home=$CACHE/apt/$1 mirror
+    local suite=$1 architecture=${DEBIAN_ARCHITECTURE:-amd64} home=$CACHE/apt/$1 mirror
     shift
     if [ ! -s "$home/sources.list" ]; then
         mkdir -p "$home/lists/partial" "$home/archives/partial"
@@ -87,6 +87,7 @@ debian_apt_alone() {
     fi
     timeout --foreground 600 apt-get -qq -o Dir::State::lists="$home/lists" -o Dir::Cache="$home" \
         -o Dir::Etc::sourcelist="$home/sources.list" -o Dir::Etc::sourceparts=- \
+        -o APT::Architecture="$architecture" -o APT::Architectures="$architecture" \
         -o APT::Get::List-Cleanup=0 -o APT::Sandbox::User=root -o Acquire::Languages=none "$@"
 }
 

@@ -6,13 +6,14 @@
 #   local   ./dev itself: starts, kills, ends instances and looks for what is left
 #   it      integration tests (*IT) on the real Kubernetes, in an instance of their own
 #
-# Two more are run only when they are asked for:
+# Three more are run only when they are asked for:
 #
 #   mutation  changes core's code in small ways and looks whether a unit test fails
 #   soak      random wishes and faults on the real Kubernetes, for as long as one likes
+#   release   makes a release, and installs it with Helm, kubectl and kustomize
 
 ALL_TIERS=(shell quick local it)
-OTHER_TIERS=(mutation soak)
+OTHER_TIERS=(mutation soak release)
 
 # command_test [TIER]: all of them without one. After "it" may stand the names of integration tests, to run only
 # those; after "soak" --minutes and --seed.
@@ -93,6 +94,7 @@ command_test_tier() {
             ;;
         local) test_local ;;
         it) test_it "$@" ;;
+        release) test_release ;;
         mutation) test_mutation ;;
         soak) test_soak "$@" ;;
     esac

@@ -163,6 +163,7 @@ final class V06Objects implements AdoptionPort {
                 } else {
                     release(ResourceKind.NODE, node, NODE_FINALIZER);
                     delete(ResourceKind.NODE, node);
+                    mirror.nodes.knownGone(node.objectName(), node.uid(), System.nanoTime());
                 }
             }
             Map<String, Object> status = new TreeMap<>(formed ? ResourceEncoder.formed(clock.instant()) : Map.of());
@@ -206,6 +207,7 @@ final class V06Objects implements AdoptionPort {
                 STATUS,
                 Map.of(),
                 Map.of("status", ResourceEncoder.nodeStatus(member.status())));
+        mirror.nodes.written(noted, System.nanoTime());
         release(ResourceKind.NODE, noted, NODE_FINALIZER);
     }
 

@@ -43,12 +43,9 @@ public final class Syntax {
             new Form(
                     "(?=.*\\S)([^{]|\\{\\{|\\{(title|listen-addr|server-mode|config-file|port|tls-port|unixsocket)})++",
                     "text with {title}, {listen-addr}, {server-mode} or {port}"),
-            "dbfilename",
-            FILE,
-            "appendfilename",
-            FILE,
-            "appenddirname",
-            FILE);
+            // Valkey 9.1 takes any text, and then calls its own table of nodes corrupted.
+            "availability-zone",
+            new Form("[\\w.-]*", "letters, digits, '-', '_' and '.'"));
 
     private Syntax() {}
 
@@ -100,10 +97,7 @@ public final class Syntax {
             case NUMBER -> "a number without a unit, " + range;
             case BYTES -> range + " bytes, such as 16mb";
             case SHARE -> "an amount such as 16mb, or up to 100%";
-            case TEXT, LIST ->
-                Optional.ofNullable(FORMS.get(directive.name()))
-                        .map(Form::words)
-                        .orElse("text");
+            case TEXT, LIST -> form(directive).map(Form::words).orElse("text");
         };
     }
 
@@ -118,10 +112,14 @@ public final class Syntax {
                         MemorySize.parseBytes(value).map(String::valueOf).orElse(value));
             case SHARE -> MemorySize.parseBytes(value).isPresent() || value.matches("([1-9]?\\d|100)%");
             case TEXT, LIST ->
-                Optional.ofNullable(FORMS.get(directive.name()))
-                        .map(form -> value.matches(form.pattern()))
-                        .orElse(true);
+                form(directive).map(form -> value.matches(form.pattern())).orElse(true);
         };
+    }
+
+    private static Optional<Form> form(Directive directive) {
+        return directive.name().matches(".*(file|dir)name")
+                ? Optional.of(FILE)
+                : Optional.ofNullable(FORMS.get(directive.name()));
     }
 
     private static boolean isInRange(Directive directive, String value) {

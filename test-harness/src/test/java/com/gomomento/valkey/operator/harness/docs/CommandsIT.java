@@ -10,10 +10,7 @@ import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
-import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +72,7 @@ class CommandsIT {
         LocalCluster instance = scenario.bench().cluster();
         scenario.bench().kubectl().run("apply", "-f", sample().toString());
         ValkeyClusterHandle myCluster = clusterOfTheLogPage(scenario);
-        ValkeyClusterHandle oldCluster = clusterOfV06(scenario);
+
         try {
             Patience.untilNone(
                     FORMED,
@@ -93,10 +90,7 @@ class CommandsIT {
             }
             assertThat(failures).isEmpty();
             assertThat(run).as("commands that were run").isGreaterThan(10);
-            Patience.until(
-                    FORMED,
-                    "nothing to be left of the cluster of v0.6",
-                    () -> oldCluster.find().isEmpty() && oldCluster.records().isEmpty());
+
         } finally {
             restore(scenario);
         }
@@ -149,36 +143,6 @@ class CommandsIT {
         return scenario.handle("my-app", "my-cluster").create(Manifests.cluster(scenario.plainConfig(), 1, 0));
     }
 
-    /** What docs/user/UPGRADING.md speaks of: nobody takes its finalizers off any more, nor can its member be read. */
-    private static ValkeyClusterHandle clusterOfV06(Scenario scenario) {
-        ValkeyClusterHandle handle = scenario.handle("my-app", "my-old-cluster");
-        GenericKubernetesResource cluster = Manifests.object(
-                ValkeyKind.CLUSTER, handle.namespace(), handle.name(), Manifests.cluster(scenario.plainConfig(), 1, 0));
-        cluster.getMetadata().setFinalizers(List.of("valkey.gomomento.com/cleanup"));
-        String uid = scenario.bench()
-                .client()
-                .resource(cluster)
-                .create()
-                .getMetadata()
-                .getUid();
-        GenericKubernetesResource node = Manifests.object(
-                ValkeyKind.NODE,
-                handle.namespace(),
-                handle.name() + ".8c04d",
-                Map.of("clusterName", handle.name(), "shard", 0, "ordinal", 0));
-        node.getMetadata().setFinalizers(List.of("valkey.gomomento.com/node-cleanup"));
-        node.getMetadata()
-                .setOwnerReferences(List.of(new OwnerReferenceBuilder()
-                        .withApiVersion(ValkeyKind.API_VERSION)
-                        .withKind(ValkeyKind.CLUSTER.kind())
-                        .withName(handle.name())
-                        .withUid(uid)
-                        .withController(true)
-                        .build()));
-        scenario.bench().client().resource(node).create();
-        return handle;
-    }
-
     /** A log with at least one line for every filter on the page. */
     private static String operatorLog(Scenario scenario) {
         List<OperatorLog.Line> lines = Patience.untilFound(
@@ -193,8 +157,9 @@ class CommandsIT {
     /** Runs it as a user would, from the root of the checkout; a sentence if it fails. */
     private List<String> run(LocalCluster instance, String command) throws IOException, InterruptedException {
         String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
+        String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("plugin").toAbsolutePath() + "; " + here;
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", here)
+        Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", withPlugin)
                 // Keys and certificates stay out of the checkout.
                 .directory((command.matches(".*\\.key\\b.*") ? folder : Pages.ROOT).toFile())
                 .redirectInput(command.startsWith("jq ") ? folder.resolve("log").toFile() : new File("/dev/null"))

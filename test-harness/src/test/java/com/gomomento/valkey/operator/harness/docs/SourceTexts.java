@@ -19,7 +19,7 @@ final class SourceTexts {
     static final String GAP = "…";
 
     private static final Pattern TOKEN = Pattern.compile(
-            "//[^\n]*|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])+'|\"((?:\\\\.|[^\"\\\\])*)\"|\\w+|\\S", Pattern.DOTALL);
+            "//[^\n]*|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])+'|\"((?:\\\\.|[^\"\\\\])*+)\"|\\w+|\\S", Pattern.DOTALL);
 
     private final String file;
     private final String source;

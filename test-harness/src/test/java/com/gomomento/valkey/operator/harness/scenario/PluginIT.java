@@ -1,0 +1,55 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code kubectl valkey}, as kubectl finds it on the path. */
+@ScenarioTest
+@LeavesOperatorAlone
+class PluginIT {
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    private static String kubectl(Scenario scenario, String words) {
+        return HostCommand.run(
+                60,
+                List.of(
+                        "bash",
+                        "-c",
+                        "PATH=$PATH:$0/plugin; kubectl " + words.replace("-n", "-n " + scenario.namespace()),
+                        scenario.bench().cluster().repository().toString()),
+                "");
+    }
+
+    @Test
+    void everyCommand(Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
+        Pod primary = cluster.member(0, true);
+        String replica = cluster.member(0, false).getMetadata().getName();
+        kubectl(scenario, "valkey cli shop -n -- set greeting 'hello you'");
+        assertThat(kubectl(scenario, "__complete valkey status -n ''")).contains("shop");
+        assertThatThrownBy(() -> kubectl(scenario, "valkey failover shop 7 -n")).hasMessageContaining("have a shard 7");
+        assertThatThrownBy(() -> kubectl(scenario, "valkey status shoop -n"))
+                .hasMessageContaining("found 0 ValkeyClusters");
+
+        kubectl(scenario, "valkey failover shop 0 -n");
+        scenario.check(cluster).replaced(primary, LIMIT);
+        assertThat(kubectl(scenario, "valkey status shop -n"))
+                .contains("shop is Active, 2/2")
+                .containsPattern("0 +" + replica + " +primary");
+        assertThat(kubectl(scenario, "get valkeyclusters,events -n -o json | kubectl valkey explain shop -f -"))
+                .contains("FailedOver: " + replica);
+        assertThat(kubectl(scenario, "valkey logs shop -n"))
+                .contains("INFO cluster formed, transitioning to Active shards=1");
+
+        List<Pod> before = cluster.pods();
+        kubectl(scenario, "valkey restart shop -n");
+        before.forEach(pod -> scenario.check(cluster).replaced(pod, LIMIT));
+        assertThat(scenario.history().podNames()).hasSize(5);
+        assertThat(kubectl(scenario, "valkey cli shop -n -- get greeting")).contains("hello you");
+    }
+}

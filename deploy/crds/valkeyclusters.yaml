@@ -69,28 +69,32 @@ spec:
               properties:
                 configRef:
                   type: string
-                  description: Name of the ValkeyConfig with the image, resources and directives of every member.
+                  description: >-
+                    Name of the ValkeyConfig with the image, resources and directives of every member. Up to 253 characters.
+                    Example: small
                   minLength: 1
                   maxLength: 253
                 shards:
                   type: integer
                   format: int32
-                  description: Number of shards. The data is divided among them.
+                  description: >-
+                    Number of shards. The data is divided among them. From 1 to 500. Default: 1. Example: 3
                   default: 1
                   minimum: 1
                   maximum: 500
                 replicasPerShard:
                   type: integer
                   format: int32
-                  description: Number of replicas in each shard, in addition to its primary.
+                  description: >-
+                    Number of replicas in each shard, in addition to its primary. From 0 to 499. Default: 0. Example: 1
                   default: 0
                   minimum: 0
                   maximum: 499
                 acl:
                   type: array
                   description: >-
-                    Client users. If the list is empty, everybody who can reach the cluster may do everything. Otherwise the
-                    user named default is off unless it is listed.
+                    Client users. If the list is empty, everybody who can reach the cluster may do everything. Otherwise the user
+                    named default is off unless it is listed. Up to 256 items.
                   maxItems: 256
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [username]
@@ -100,7 +104,8 @@ spec:
                     properties:
                       username:
                         type: string
-                        description: Name that clients log in with.
+                        description: >-
+                          Name that clients log in with. Up to 128 characters. Example: shop
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
@@ -114,7 +119,9 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
-                        description: SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user.
+                        description: >-
+                          SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user. Up to
+                          16 items. Example: the output of printf %s PASSWORD | sha256sum
                         maxItems: 16
                         items:
                           type: string
@@ -126,7 +133,9 @@ spec:
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
                       passwordSecretRefs:
                         type: array
-                        description: Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their changes.
+                        description: >-
+                          Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their
+                          changes. Up to 8 items.
                         maxItems: 8
                         items:
                           type: object
@@ -134,20 +143,26 @@ spec:
                           properties:
                             name:
                               type: string
-                              description: Name of the Secret.
+                              description: >-
+                                Name of the Secret. Up to 253 characters. Example: shop-password
                               minLength: 1
                               maxLength: 253
                             key:
                               type: string
-                              description: Key of the password in the Secret. If it is not set, the key is password.
+                              description: >-
+                                Key of the password in the Secret. If it is not set, the key is password. Up to 253 characters.
+                                Example: password
                               minLength: 1
                               maxLength: 253
                       enabled:
                         type: boolean
-                        description: Set it to false to shut the user out and close its connections, without removing it from the list.
+                        description: >-
+                          Set it to false to shut the user out and close its connections, without removing it from the list.
+                          Default: true.
                       permissions:
                         type: array
-                        description: What the user may do. Each permission is independent of the others.
+                        description: >-
+                          What the user may do. Each permission is independent of the others. Up to 32 items.
                         maxItems: 32
                         items:
                           type: object
@@ -155,12 +170,15 @@ spec:
                           properties:
                             roleRef:
                               type: string
-                              description: Name of the ValkeyRole with the allowed commands.
+                              description: >-
+                                Name of the ValkeyRole with the allowed commands. Up to 253 characters. Example: reader
                               minLength: 1
                               maxLength: 253
                             keys:
                               type: array
-                              description: The keys that these commands may use. If the list is empty, only commands without keys work.
+                              description: >-
+                                The keys that these commands may use. If the list is empty, only commands without keys work. Up to
+                                64 items.
                               maxItems: 64
                               items:
                                 type: object
@@ -168,7 +186,9 @@ spec:
                                 properties:
                                   pattern:
                                     type: string
-                                    description: Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no ')' at the end.
+                                    description: >-
+                                      Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no
+                                      ')' at the end. Up to 512 characters.
                                     minLength: 1
                                     maxLength: 512
                                     pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
@@ -178,7 +198,9 @@ spec:
                                     enum: [read, write, readwrite]
                             channels:
                               type: array
-                              description: Patterns for the names of the Pub/Sub channels that the user may use.
+                              description: >-
+                                Patterns for the names of the Pub/Sub channels that the user may use. Up to 64 items. Example:
+                                [news.*]
                               maxItems: 64
                               items:
                                 type: string
@@ -197,7 +219,9 @@ spec:
                   properties:
                     secretRef:
                       type: string
-                      description: Name of a Secret of type kubernetes.io/tls in the same namespace, with tls.crt, tls.key and ca.crt.
+                      description: >-
+                        Name of a Secret of type kubernetes.io/tls in the same namespace, with tls.crt, tls.key and ca.crt. Up to
+                        253 characters. Example: shop-tls
                       minLength: 1
                       maxLength: 253
                     clientAuth:
@@ -206,14 +230,18 @@ spec:
                       enum: [none, optional, required]
                     certificateUsers:
                       type: boolean
-                      description: Logs a client in as the user that the common name of its certificate names. It needs Valkey 9.0 or newer.
+                      description: >-
+                        Logs a client in as the user that the common name of its certificate names. It needs Valkey 9.0 or newer.
+                        Default: false.
                 placement:
                   type: object
                   description: The zones and machines that members may run on.
                   properties:
                     zones:
                       type: array
-                      description: Allowed values of the label topology.kubernetes.io/zone. If the list is empty, all zones are allowed.
+                      description: >-
+                        Allowed values of the label topology.kubernetes.io/zone. If the list is empty, all zones are allowed. Up to
+                        64 items. Example: [eu-west-1a, eu-west-1b]
                       maxItems: 64
                       items:
                         type: string
@@ -230,7 +258,8 @@ spec:
                       enum: [bestEffort, required]
                     nodeSelector:
                       type: object
-                      description: Labels that a Kubernetes node must have to run members.
+                      description: >-
+                        Labels that a Kubernetes node must have to run members. Up to 64 entries. Example: {pool: cache}
                       maxProperties: 64
                       additionalProperties:
                         type: string
@@ -243,7 +272,8 @@ spec:
                           message: a key may have up to 63 letters, digits, '-', '_' and '.' after an optional DNS name and '/', such as example.com/pool
                     tolerations:
                       type: array
-                      description: Taints that members tolerate, as in the spec of a pod.
+                      description: >-
+                        Taints that members tolerate, as in the spec of a pod. Up to 64 items.
                       maxItems: 64
                       items:
                         type: object
@@ -257,7 +287,8 @@ spec:
                         properties:
                           key:
                             type: string
-                            description: Key of the taint. If it is not set, every key matches.
+                            description: >-
+                              Key of the taint. If it is not set, every key matches. Up to 316 characters. Example: dedicated
                             maxLength: 316
                             x-kubernetes-validations:
                               - rule: "self == '' || self.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$')"
@@ -268,7 +299,8 @@ spec:
                             enum: [Equal, Exists]
                           value:
                             type: string
-                            description: Value of the taint, for the operator Equal.
+                            description: >-
+                              Value of the taint, for the operator Equal. Up to 63 characters. Example: cache
                             maxLength: 63
                             x-kubernetes-validations:
                               - rule: "self.matches('^([A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?$')"
@@ -280,12 +312,13 @@ spec:
                           tolerationSeconds:
                             type: integer
                             format: int64
-                            description: How many seconds a NoExecute taint is tolerated. If it is not set, there is no limit.
+                            description: >-
+                              How many seconds a NoExecute taint is tolerated. If it is not set, there is no limit. Example: 300
                 podAnnotations:
                   type: object
                   description: >-
-                    Annotations for the pods. New and changed ones are also written to running pods. Removed ones disappear when
-                    a pod is next replaced.
+                    Annotations for the pods. New and changed ones are also written to running pods. Removed ones disappear when a
+                    pod is next replaced. Up to 64 entries. Example: {example.com/owner: shop}
                   maxProperties: 64
                   additionalProperties:
                     type: string
@@ -303,7 +336,9 @@ spec:
                       message: podAnnotations may only have names that Kubernetes allows, such as team or example.com/team
                 podLabels:
                   type: object
-                  description: Labels for the pods. New and changed ones are also written to running pods.
+                  description: >-
+                    Labels for the pods. New and changed ones are also written to running pods. Up to 64 entries. Example: {team:
+                    shop}
                   maxProperties: 64
                   additionalProperties:
                     type: string
@@ -315,11 +350,13 @@ spec:
                       message: names and values may have only letters and digits, with '-', '_' or '.' between them, as in example.com/team=shop
                 priorityClassName:
                   type: string
-                  description: PriorityClass of the pods that are created from now on.
+                  description: >-
+                    PriorityClass of the pods that are created from now on. Up to 253 characters. Example: high
                   maxLength: 253
                 imagePullSecrets:
                   type: array
-                  description: Secrets with which new pods pull their image.
+                  description: >-
+                    Secrets with which new pods pull their image. Up to 16 items.
                   maxItems: 16
                   items:
                     type: object
@@ -327,7 +364,8 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: Name of a Secret in the same namespace.
+                        description: >-
+                          Name of a Secret in the same namespace. Up to 253 characters. Example: registry-login
                         minLength: 1
                         maxLength: 253
                 autoscaling:
@@ -348,25 +386,29 @@ spec:
                     minShards:
                       type: integer
                       format: int32
-                      description: Lowest number of shards.
+                      description: >-
+                        Lowest number of shards. From 1 to 500. Example: 3
                       minimum: 1
                       maximum: 500
                     maxShards:
                       type: integer
                       format: int32
-                      description: Highest number of shards.
+                      description: >-
+                        Highest number of shards. From 1 to 500. Example: 12
                       minimum: 1
                       maximum: 500
                     targetMemoryPercent:
                       type: integer
                       format: int32
-                      description: Target for the used memory, in percent of maxmemory.
+                      description: >-
+                        Target for the used memory, in percent of maxmemory. From 1 to 100. Example: 70
                       minimum: 1
                       maximum: 100
                     targetCpuPercent:
                       type: integer
                       format: int32
-                      description: Target for the CPU use, in percent of the CPU that a member gets.
+                      description: >-
+                        Target for the CPU use, in percent of the CPU that a member gets. From 1 to 100. Example: 60
                       minimum: 1
                       maximum: 100
                     scaleOut:
@@ -376,13 +418,15 @@ spec:
                         stabilizationSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds the need must last before a change; 0 to 86400, 60 if it is not set.
+                          description: >-
+                            How many seconds the need must last before a change; 0 to 86400, 60 if it is not set. Example: 300
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds to wait after the last change; 0 to 86400, 120 if it is not set.
+                          description: >-
+                            How many seconds to wait after the last change; 0 to 86400, 120 if it is not set. Example: 600
                           minimum: 0
                           maximum: 86400
                     scaleIn:
@@ -391,23 +435,27 @@ spec:
                       properties:
                         disabled:
                           type: boolean
-                          description: If true, shards are never removed.
+                          description: >-
+                            If true, shards are never removed. Default: false.
                           default: false
                         stabilizationSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds the need must last before a change; 0 to 86400, 900 if it is not set.
+                          description: >-
+                            How many seconds the need must last before a change; 0 to 86400, 900 if it is not set. Example: 300
                           minimum: 0
                           maximum: 86400
                         cooldownSeconds:
                           type: integer
                           format: int32
-                          description: How many seconds to wait after the last change; 0 to 86400, 900 if it is not set.
+                          description: >-
+                            How many seconds to wait after the last change; 0 to 86400, 900 if it is not set. Example: 600
                           minimum: 0
                           maximum: 86400
                 paused:
                   type: boolean
-                  description: If true, the operator only observes the cluster and writes its status. It changes nothing else.
+                  description: >-
+                    If true, the operator only observes the cluster and writes its status. It changes nothing else. Default: false.
                   default: false
             status:
               type: object

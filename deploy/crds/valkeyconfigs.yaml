@@ -44,13 +44,14 @@ spec:
                 baseRef:
                   type: string
                   description: >-
-                    Name of a ValkeyConfig to inherit from. Fields that are set here win. The valkey maps are merged, directive
-                    by directive.
+                    Name of a ValkeyConfig to inherit from. Fields that are set here win. The valkey maps are merged, directive by
+                    directive. Up to 253 characters. Example: small
                   minLength: 1
                   maxLength: 253
                 imageRef:
                   type: string
-                  description: Name of a ValkeyImage. Required here or in a base.
+                  description: >-
+                    Name of a ValkeyImage. Required here or in a base. Up to 253 characters. Example: valkey-9-1
                   minLength: 1
                   maxLength: 253
                 resources:
@@ -61,7 +62,8 @@ spec:
                       description: Cores, from 1m to 4096, such as 500m, 0.5 or 2.
                       x-kubernetes-preserve-unknown-fields: true
                     memory:
-                      description: Bytes, such as 512Mi or 4Gi; 16Mi or more.
+                      description: >-
+                        Bytes, such as 512Mi or 4Gi; 16Mi or more. Up to 32 characters.
                       x-kubernetes-int-or-string: true
                       maxLength: 32
                       x-kubernetes-validations:
@@ -75,7 +77,7 @@ spec:
                   type: object
                   description: >-
                     Server directives as in valkey.conf, each as a name and its value. If maxmemory is not set, it is 70 % of the
-                    member's memory.
+                    member's memory. Up to 256 entries. Example: {maxmemory-policy: allkeys-lru}
                   maxProperties: 256
                   # YAML reads yes as a boolean, and a schema can allow that beside text only by naming no type. Rules of a
                   # schema can't see such values, so the ValidatingAdmissionPolicy in operator.yaml checks them.
@@ -84,8 +86,8 @@ spec:
                 acl:
                   type: array
                   description: >-
-                    Users of every cluster with this ValkeyConfig, in addition to the cluster's own users. If it is set, it
-                    replaces the whole list of the base.
+                    Users of every cluster with this ValkeyConfig, in addition to the cluster's own users. If it is set, it replaces
+                    the whole list of the base. Up to 256 items.
                   maxItems: 256
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [username]
@@ -95,7 +97,8 @@ spec:
                     properties:
                       username:
                         type: string
-                        description: Name that clients log in with.
+                        description: >-
+                          Name that clients log in with. Up to 128 characters. Example: shop
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
@@ -109,7 +112,9 @@ spec:
                             message: a username may contain only visible ASCII characters and no spaces
                       passwordHashes:
                         type: array
-                        description: SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user.
+                        description: >-
+                          SHA-256 of each valid password, as 64 hex digits. Removing one closes all connections of the user. Up to
+                          16 items. Example: the output of printf %s PASSWORD | sha256sum
                         maxItems: 16
                         items:
                           type: string
@@ -121,7 +126,9 @@ spec:
                             message: each hash must be the SHA-256 of a password as 64 hex digits, such as the output of printf '%s' PASSWORD | sha256sum
                       passwordSecretRefs:
                         type: array
-                        description: Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their changes.
+                        description: >-
+                          Keys of Secrets in the cluster's namespace, each with a valid password. The operator follows their
+                          changes. Up to 8 items.
                         maxItems: 8
                         items:
                           type: object
@@ -129,20 +136,26 @@ spec:
                           properties:
                             name:
                               type: string
-                              description: Name of the Secret.
+                              description: >-
+                                Name of the Secret. Up to 253 characters. Example: shop-password
                               minLength: 1
                               maxLength: 253
                             key:
                               type: string
-                              description: Key of the password in the Secret. If it is not set, the key is password.
+                              description: >-
+                                Key of the password in the Secret. If it is not set, the key is password. Up to 253 characters.
+                                Example: password
                               minLength: 1
                               maxLength: 253
                       enabled:
                         type: boolean
-                        description: Set it to false to shut the user out and close its connections, without removing it from the list.
+                        description: >-
+                          Set it to false to shut the user out and close its connections, without removing it from the list.
+                          Default: true.
                       permissions:
                         type: array
-                        description: What the user may do. Each permission is independent of the others.
+                        description: >-
+                          What the user may do. Each permission is independent of the others. Up to 32 items.
                         maxItems: 32
                         items:
                           type: object
@@ -150,12 +163,15 @@ spec:
                           properties:
                             roleRef:
                               type: string
-                              description: Name of the ValkeyRole with the allowed commands.
+                              description: >-
+                                Name of the ValkeyRole with the allowed commands. Up to 253 characters. Example: reader
                               minLength: 1
                               maxLength: 253
                             keys:
                               type: array
-                              description: The keys that these commands may use. If the list is empty, only commands without keys work.
+                              description: >-
+                                The keys that these commands may use. If the list is empty, only commands without keys work. Up to
+                                64 items.
                               maxItems: 64
                               items:
                                 type: object
@@ -163,7 +179,9 @@ spec:
                                 properties:
                                   pattern:
                                     type: string
-                                    description: Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no ')' at the end.
+                                    description: >-
+                                      Pattern for key names, such as cache:*. No spaces or control characters are allowed, and no
+                                      ')' at the end. Up to 512 characters.
                                     minLength: 1
                                     maxLength: 512
                                     pattern: ^[^\p{Z}\p{Cc}]*[^\p{Z}\p{Cc})]$
@@ -173,7 +191,9 @@ spec:
                                     enum: [read, write, readwrite]
                             channels:
                               type: array
-                              description: Patterns for the names of the Pub/Sub channels that the user may use.
+                              description: >-
+                                Patterns for the names of the Pub/Sub channels that the user may use. Up to 64 items. Example:
+                                [news.*]
                               maxItems: 64
                               items:
                                 type: string

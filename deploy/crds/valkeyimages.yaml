@@ -46,7 +46,8 @@ spec:
               properties:
                 repository:
                   type: string
-                  description: Registry and repository, such as docker.io/valkey/valkey.
+                  description: >-
+                    Registry and repository, such as docker.io/valkey/valkey. Up to 255 characters.
                   minLength: 1
                   maxLength: 255
                   x-kubernetes-validations:
@@ -57,7 +58,8 @@ spec:
                       message: repository must be a repository without tag or digest, such as docker.io/valkey/valkey
                 tag:
                   type: string
-                  description: Tag in the repository. Set either a tag or a digest.
+                  description: >-
+                    Tag in the repository. Set either a tag or a digest. Up to 128 characters. Example: 9.1.2
                   minLength: 1
                   maxLength: 128
                   x-kubernetes-validations:
@@ -67,7 +69,9 @@ spec:
                       message: a tag may contain only letters, digits, '_', '.' and '-', such as 9.1.2
                 digest:
                   type: string
-                  description: Digest in the repository. Unlike a tag, it always means the same image. Set either a tag or a digest.
+                  description: >-
+                    Digest in the repository. Unlike a tag, it always means the same image. Set either a tag or a digest. Up to 128
+                    characters. Example: sha256: and 64 hex digits
                   minLength: 1
                   maxLength: 128
                   x-kubernetes-validations:
@@ -77,7 +81,9 @@ spec:
                       message: 'digest must be sha256: and 64 lower-case hex digits'
                 version:
                   type: string
-                  description: Version of the valkey-server in the image, as major.minor or major.minor.patch. Clusters can run 8.0 to 9.x.
+                  description: >-
+                    Version of the valkey-server in the image, as major.minor or major.minor.patch. Clusters can run 8.0 to 9.x. Up
+                    to 64 characters. Example: 9.1.2
                   minLength: 1
                   maxLength: 64
                   x-kubernetes-validations:

@@ -34,7 +34,8 @@ spec:
               properties:
                 categories:
                   type: array
-                  description: ACL categories, applied in this order and before the commands.
+                  description: >-
+                    ACL categories, applied in this order and before the commands. Up to 64 items.
                   maxItems: 64
                   items:
                     type: object
@@ -42,7 +43,8 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: Name of the category, such as read.
+                        description: >-
+                          Name of the category, such as read. Up to 64 characters.
                         minLength: 1
                         maxLength: 64
                         x-kubernetes-validations:
@@ -56,7 +58,8 @@ spec:
                         enum: [allow, deny]
                 commands:
                   type: array
-                  description: Commands, applied in this order and after the categories.
+                  description: >-
+                    Commands, applied in this order and after the categories. Up to 512 items.
                   maxItems: 512
                   items:
                     type: object
@@ -70,7 +73,8 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: Name of the command, such as get, or command and subcommand, such as config|get.
+                        description: >-
+                          Name of the command, such as get, or command and subcommand, such as config|get. Up to 128 characters.
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
@@ -81,7 +85,9 @@ spec:
                             message: name must be a command or command|subcommand without a sign, such as get or config|get
                       subcommand:
                         type: string
-                        description: Subcommand, such as info for the command cluster. If it is not set, the rule applies to the whole command.
+                        description: >-
+                          Subcommand, such as info for the command cluster. If it is not set, the rule applies to the whole command.
+                          Up to 64 characters.
                         minLength: 1
                         maxLength: 64
                         x-kubernetes-validations:

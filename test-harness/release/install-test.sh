@@ -50,3 +50,5 @@ cp -r examples/embedding/src/main "$work/src"
 cp examples/embedding/standalone.xml "$work/pom.xml"
 "${dev[@]}" maven -q -U -f "$work/pom.xml" compile dependency:copy-dependencies
 "$JAVA_HOME/bin/java" -cp "$work/target/classes:$work/target/dependency/*" example.embedding.Simulation | grep -ic active
+echo 'void main() { IO.println(new com.gomomento.valkey.operator.core.plan.MadeUpCluster(3, 1).killed(0, 0).explain()); }' >"$work/Ask.java"
+"$JAVA_HOME/bin/java" -cp "$work/target/dependency/*:$(find "$work/maven" -name '*-fixtures.jar')" "$work/Ask.java" | grep -c election

@@ -32,7 +32,7 @@ release_libraries() {
     local log=$CACHE/log/release.log
     step "Libraries, SBOM"
     rm -rf "$ROOT/operator-app/target/lib"
-    maven -P release -pl bom,operator-app,test-harness/sim -am deploy -Dmaven.test.skip=true -DskipUnitTests \
+    maven -P release -pl bom,operator-app,test-harness/sim -am deploy -DskipUnitTests \
         -Dmaven.install.skip -Dspotless.check.skip=true "-DaltDeploymentRepository=dist::file://$DIST/maven" >"$log" 2>&1 ||
         die "the libraries do not build (see $log)"
     cp "$ROOT/operator-app/target/bom.json" "$DIST/sbom.cdx.json"

@@ -5,7 +5,6 @@ accepted:
   - spec: {acl: [{username: app, permissions: [{roleRef: reader}]}]}
   - spec: {acl: [{username: app, permissions: [{roleRef: reader, keys: [{pattern: "cache:*", access: read}, {pattern: "(a)[b-c]?", access: readwrite}], channels: ["*"]}]}]}
   - spec: {acl: [{username: app, permissions: [{roleRef: reader, keys: [{pattern: "cache:*"}]}]}]}
-    stored: {acl: [{username: app, permissions: [{roleRef: reader, keys: [{pattern: "cache:*", access: readwrite}]}]}]}
   - spec: {acl: [{username: app, permissions: [{roleRef: reader, keys: [{pattern: "キャッシュ:*"}], channels: ["größe"]}]}]}
 refused:
   - spec: {acl: [{username: app, permissions: [{keys: []}]}]}

@@ -3,7 +3,6 @@ rule: A configuration may bring users, under the rules that hold for a cluster's
 accepted:
   - spec: {acl: []}
   - spec: {acl: [{username: app, passwordHashes: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08], permissions: [{roleRef: reader, keys: [{pattern: "cache:*"}]}]}]}
-    stored: {acl: [{username: app, passwordHashes: [9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08], permissions: [{roleRef: reader, keys: [{pattern: "cache:*", access: readwrite}]}]}]}
 refused:
   - spec: {acl: [{username: _operator}]}
     field: spec.acl[0].username

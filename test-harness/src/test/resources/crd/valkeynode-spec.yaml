@@ -13,6 +13,6 @@ refused:
   - spec: {shard: -1}
     field: spec.shard
     because: should be greater than or equal to 0
-  - spec: {ordinal: null}
-    field: spec.ordinal
+  - spec: {clusterName: null}
+    field: spec.clusterName
     because: Required value

@@ -33,17 +33,18 @@ final class LateReferences {
     /**
      * Returns the catalog, after adding every object that the cluster refers to and that exists.
      *
+     * @param invalid the cluster is Invalid already, so it can wait for the watch instead of asking at each step
      * @return a sentence instead of the catalog if the API server doesn't say whether an object exists. Treating it as
      *     missing would make the cluster Invalid
      */
-    Decoded<Catalog> catalogFor(ClusterDeclaration cluster) {
+    Decoded<Catalog> catalogFor(ClusterDeclaration cluster, boolean invalid) {
         Catalog catalog = mirror.catalog();
         Set<Reference> asked = new HashSet<>();
         boolean found = true;
         while (found) {
             found = false;
             for (Reference reference : References.missing(cluster, catalog)) {
-                if (asked.add(reference)) {
+                if (asked.add(reference) && !(invalid && missing.contains(reference))) {
                     Answer answer = read(reference);
                     boolean there = answer instanceof Answer.Reply reply && reply.successful();
                     if (!there && !missing.contains(reference)) {

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.kubernetes;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
@@ -89,7 +90,10 @@ final class Observer {
                     own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
                     new Surroundings(
                             mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer()));
-            return switch (references.catalogFor(declaration)) {
+            boolean invalid = seen.status()
+                    .filter(status -> status.state() == ClusterState.INVALID)
+                    .isPresent();
+            return switch (references.catalogFor(declaration, invalid)) {
                 case Decoded.Usable<Catalog>(Catalog catalog) -> new Present(declaration, catalog, view, seen.status());
                 case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
             };

@@ -162,7 +162,7 @@ class PlannerTest {
 
         assertThat(plan.status().state()).isEqualTo(ClusterState.UPDATING);
         assertThat(plan.status().readyNodes()).isEqualTo(3);
-        assertThat(plan.status().message()).isEqualTo("waiting for 1 pods to be Ready: " + scene.node(1, 1).name);
+        assertThat(plan.status().message()).isEqualTo("waiting for 1 pod to be Ready: " + scene.node(1, 1).name);
         assertThat(plan.actions()).isEmpty();
     }
 

@@ -124,6 +124,10 @@ public record ClusterView(
     /** Where the status contradicts itself: Active is a claim about everything else in it (invariant S18). */
     public List<String> contradictions() {
         List<String> problems = new ArrayList<>();
+        if (observedGeneration < 1 && ready.isEmpty()) {
+            // This is the status of v0.6.
+            return problems;
+        }
         boolean active = state.equals("Active");
         if (active && !message.isEmpty()) {
             problems.add("Active with the message '" + message + "'");

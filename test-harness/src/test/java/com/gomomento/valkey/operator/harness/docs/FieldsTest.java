@@ -22,7 +22,7 @@ class FieldsTest {
 
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-    /** Their own fields are explained once they have an effect, or by Kubernetes. */
+    /** Their own fields are explained on docs/user/AUTOSCALING.md, or by Kubernetes. */
     private static final Set<String> WITHOUT_PARTS = Set.of("autoscaling", "tolerations");
 
     @Test
@@ -48,9 +48,24 @@ class FieldsTest {
         assertThat(explained).as("names in code font on both pages").containsAll(fields);
     }
 
+    /** {@code kubectl explain} shows neither limits nor defaults, unless the description has them. */
+    private static void assertDescribed(String name, JSONSchemaProps field) {
+        Stream.<Number>of(field.getMaximum(), field.getMaxItems(), field.getMaxLength(), field.getMaxProperties())
+                .filter(Objects::nonNull)
+                .forEach(limit -> assertThat(field.getDescription()).as(name).contains("to " + limit.longValue()));
+        if (field.getDefault() != null) {
+            assertThat(field.getDescription()).as(name).contains("Default: " + field.getDefault());
+        }
+        if (Set.of("string", "integer").contains(String.valueOf(field.getType()))
+                && field.getEnum().isEmpty()) {
+            assertThat(field.getDescription()).as(name).containsAnyOf("Example: ", "such as ");
+        }
+    }
+
     private static void addParts(JSONSchemaProps schema, Set<String> fields) {
         schema.getProperties().forEach((name, part) -> {
             fields.add(name);
+            assertDescribed(name, part);
             if (!WITHOUT_PARTS.contains(name)) {
                 addParts(part, fields);
             }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.pods;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
@@ -76,8 +77,8 @@ public final class MembershipRule implements Rule {
         if (shard.wanted() && missing > 0) {
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "shard " + shard.id().index() + " gets its " + missing
-                            + " missing nodes once no replica looks for a dead primary: a new node could have its address");
+                    "shard " + shard.id().index() + " gets its " + Count.of(missing, "missing node")
+                            + " once no replica looks for a dead primary: a new node could have its address");
         }
     }
 
@@ -89,13 +90,14 @@ public final class MembershipRule implements Rule {
         if (NewMembers.mustWait(shard, situation, draft)) {
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "shard " + shard.id().index() + " lacks " + missing
-                            + " nodes; new ones keep failing, so each further try waits longer");
+                    "shard " + shard.id().index() + " lacks " + Count.of(missing, "node")
+                            + "; new ones keep failing, so each further try waits longer");
             return;
         }
         draft.because(
                 Reason.Kind.PROGRESS,
-                "creating " + missing + " nodes of shard " + shard.id().index());
+                "creating " + Count.of(missing, "node") + " of shard "
+                        + shard.id().index());
         List<Seat> vacant =
                 shard.seats().stream().filter(seat -> !seat.filled()).toList();
         int ordinal = 0;

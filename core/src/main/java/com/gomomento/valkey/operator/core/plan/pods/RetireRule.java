@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
@@ -207,7 +208,7 @@ public final class RetireRule implements Rule {
         Optional<String> obstacle = obstacle(shard, situation);
         draft.because(
                 Reason.Kind.PROGRESS,
-                "shard " + shard.id().index() + " leaves with " + standing.size() + " nodes",
+                "shard " + shard.id().index() + " leaves with " + Count.of(standing.size(), "node"),
                 obstacle);
         if (obstacle.isEmpty()) {
             // Replicas first. If their primary went before them, they would be judged anew.

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots.Method;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
@@ -89,10 +90,10 @@ public final class RebalanceRule implements Rule {
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = String.format(
                 Locale.ROOT,
-                "moved %,d of %,d slots for %d shards",
+                "moved %,d of %,d slots for %s",
                 total - remaining,
                 total,
-                situation.spec().shards());
+                Count.of(situation.spec().shards(), "shard"));
         if (underWay || obstacle.isEmpty()) {
             draft.because(Reason.Kind.PROGRESS, progress);
         } else {

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -39,7 +40,8 @@ final class ClusterDiagnosis {
         }
         if (!unready.isEmpty()) {
             draft.because(
-                    Reason.Kind.PROGRESS, "waiting for " + unready.size() + " pods to be Ready: " + joined(unready));
+                    Reason.Kind.PROGRESS,
+                    "waiting for " + Count.of(unready.size(), "pod") + " to be Ready: " + joined(unready));
         }
         tellCrashes(situation, draft);
         tellClosedPort(situation, draft);

@@ -6,6 +6,8 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,12 +16,13 @@ import java.util.TreeMap;
 public final class Invariants implements WriteListener {
 
     private final LastCopy lastCopy;
-    private final List<Invariant> all;
+    private final List<Invariant> all = new ArrayList<>();
 
     /** Checks the world that {@code truth} shows. {@code alone} is true if there is only one operator. */
     public Invariants(Truth truth, boolean alone) {
         this.lastCopy = new LastCopy(truth);
-        this.all = List.of(
+        Collections.addAll(
+                all,
                 new Claim(truth),
                 new Coverage(truth),
                 lastCopy,
@@ -40,6 +43,11 @@ public final class Invariants implements WriteListener {
                 new Secrecy(truth),
                 new RoomForCopies(truth),
                 new UsersInForce(truth));
+    }
+
+    /** Checks one more from now on. */
+    public void add(Invariant invariant) {
+        all.add(invariant);
     }
 
     /** Returns the invariant that also hears which writes clients got acknowledged. */

@@ -67,7 +67,11 @@ public final class Course {
 
     /** Same, with operators that decide as {@code program} does. */
     public static Result run(Scenario scenario, boolean keepTrace, Program program) {
-        Course course = new Course(new World(scenario, keepTrace, program));
+        return run(new World(scenario, keepTrace, program));
+    }
+
+    static Result run(World world) {
+        Course course = new Course(world);
         Optional<Violation> violation = Optional.empty();
         long converged = 0;
         try {
@@ -79,10 +83,10 @@ public final class Course {
             broken.initCause(thrown);
             violation = Optional.of(broken);
         }
-        World world = course.world;
+
         violation.ifPresent(found -> world.trace().tell("check", String.valueOf(found.getMessage())));
         return new Result(
-                scenario,
+                world.scenario(),
                 violation,
                 world.timeline().nowMillis(),
                 converged,

@@ -132,6 +132,7 @@ class ProcessTest {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "@" + OPERATORS_OPTIONS,
+                "-Xmx192m", // what the limit of its container gives it
                 "-cp",
                 System.getProperty("java.class.path"),
                 LogProbe.class.getName(),

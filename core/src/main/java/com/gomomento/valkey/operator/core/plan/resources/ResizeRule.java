@@ -54,6 +54,9 @@ public final class ResizeRule implements Rule {
         boolean fits = declared && lack.isEmpty();
         for (Member member : situation.live()) {
             Optional<PodView> pod = member.pod().filter(view -> !view.terminating());
+            if (pod.isEmpty() && CopyRoom.isCopied(member, situation) && CopyRoom.isLacking(member, situation)) {
+                tellLack(member, Optional.of("it was deleted"), situation, draft);
+            }
             if (pod.isPresent() && !(fits && setsMaxmemory(member, pod.get(), situation, draft))) {
                 apply(member, pod.get(), fits && changing.contains(member), situation, draft);
             }
@@ -88,7 +91,10 @@ public final class ResizeRule implements Rule {
     private static void apply(Member member, PodView pod, boolean changes, Situation situation, Draft draft) {
         boolean copied = CopyRoom.isCopied(member, situation) || draft.isCopySource(member);
         if (copied && CopyRoom.isLacking(member, situation)) {
-            tellLack(member, pod, situation, draft);
+            Optional<String> refusal = pod.sizing().isEmpty()
+                    ? Optional.of("this Kubernetes can't resize a running pod")
+                    : MemberSize.refusalOfRoom(pod, situation);
+            tellLack(member, refusal, situation, draft);
         }
         Optional<Resources> made = ServerConfig.resources(pod);
         if (made.isEmpty()) {
@@ -115,12 +121,9 @@ public final class ResizeRule implements Rule {
     }
 
     /** Says how much memory a copy lacks, if Kubernetes does not give it. */
-    private static void tellLack(Member member, PodView pod, Situation situation, Draft draft) {
+    private static void tellLack(Member member, Optional<String> refusal, Situation situation, Draft draft) {
         draft.wakeWithin(POLL);
-        Optional<String> refusal = pod.sizing().isEmpty()
-                ? Optional.of("this Kubernetes can't resize a running pod")
-                : MemberSize.refusalOfRoom(pod, situation);
-        long limit = CopyRoom.limit(member).orElseThrow();
+        long limit = CopyRoom.limit(member, situation).orElseThrow();
         refusal.ifPresent(why -> draft.because(
                 Reason.Kind.BLOCKED,
                 member.name() + " lacks " + mebibytes(CopyRoom.needed(member, situation) - limit)

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -29,19 +30,19 @@ public final class CopyRoom {
 
     /** True if a member has enough memory to be copied even under a higher load. */
     public static boolean isAmple(Member source, Situation situation) {
-        OptionalLong limit = limit(source);
+        OptionalLong limit = limit(source, situation);
         return limit.isEmpty() || generous(source, situation) <= limit.getAsLong();
     }
 
     /** True if a primary may run out of memory while this much of its data moves to another shard. */
     public static boolean isLackingToMove(long bytes, Member source, Situation situation) {
-        OptionalLong limit = limit(source);
+        OptionalLong limit = limit(source, situation);
         return limit.isPresent() && needed(bytes, source, situation) > limit.getAsLong();
     }
 
     private static long needed(long copiedBytes, Member source, Situation situation) {
         Reachable answer = source.answer().orElseThrow();
-        double seconds = MemoryBudget.copySeconds(copiedBytes, cpu(source));
+        double seconds = MemoryBudget.copySeconds(copiedBytes, cpu(source, situation));
         long written = (long) (seconds * answer.load().bytesPerSecond());
         // A server that is not full yet also keeps what is written.
         long free = Math.max(0, answer.memory().maxBytes() - answer.memory().usedBytes());
@@ -84,15 +85,28 @@ public final class CopyRoom {
                 .findFirst();
     }
 
+    /** Like {@link #limit(Member)}. A server whose pod is gone is taken to have what the spec says. */
+    public static OptionalLong limit(Member member, Situation situation) {
+        return limits(member, situation).stream()
+                .mapToLong(PodView.Limits::memoryBytes)
+                .findFirst();
+    }
+
+    private static Optional<PodView.Limits> limits(Member member, Situation situation) {
+        Resources wanted = situation.spec().server().resources();
+        return member.pod()
+                .flatMap(ServerConfig::limits)
+                .or(() -> member.outlivesPod()
+                        ? Optional.of(ServerConfig.limits(wanted.cpu(), wanted.memory()))
+                        : Optional.empty());
+    }
+
     /**
      * Returns the thousandths of a CPU that a copy gets: what clients leave, but half of the container's at least. It is a whole CPU if
      * neither Kubernetes nor the pod's note says how much the container has.
      */
-    private static long cpu(Member member) {
-        long all = member.pod()
-                .flatMap(ServerConfig::limits)
-                .map(PodView.Limits::cpuMillis)
-                .orElse(1000L);
+    private static long cpu(Member member, Situation situation) {
+        long all = limits(member, situation).map(PodView.Limits::cpuMillis).orElse(1000L);
         long taken = member.answer().orElseThrow().load().commandsPerSecond() / COMMANDS_A_MILLI_CPU;
         return Math.max(all - taken, (all + 1) / 2);
     }

@@ -147,8 +147,6 @@ public final class Goal {
     private List<Stored> members(Stored cluster) {
         return truth.owned(Kind.POD, cluster.uid()).stream()
                 .filter(pod -> !truth.remnant(pod))
-                .filter(pod ->
-                        !(pod.pod().state().finished() && truth.machines().leftBehind(pod.uid())))
                 .toList();
     }
 

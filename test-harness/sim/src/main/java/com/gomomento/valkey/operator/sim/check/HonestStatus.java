@@ -157,7 +157,8 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         check(
                 said.observedGeneration() <= after.cluster().generation(),
                 "a status reports generation " + said.observedGeneration() + ", which does not exist yet");
-        boolean unheard = truth().timeline().nowMillis() - lastFaultMillis <= UNHEARD_MILLIS;
+        boolean unheard = truth().timeline().nowMillis() - lastFaultMillis <= UNHEARD_MILLIS
+                || truth().owned(Kind.POD, after.uid()).stream().anyMatch(pod -> onlyAWatchTells(pod, said));
         if (said.observedGeneration() < after.cluster().generation() || unheard) {
             return;
         }
@@ -167,6 +168,16 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
                 truth().timeline().nowMillis() - lastGood <= SHORTLY_MILLIS,
                 after.key() + " turned Active without matching its spec: "
                         + members(after).orElse("nothing is wrong"));
+    }
+
+    /** True if a member that still answers was evicted or called Failed so lately that a deaf watch may not have told it. */
+    private boolean onlyAWatchTells(Stored pod, ClusterStatus said) {
+        return (pod.terminating() || pod.pod().state().finished())
+                && holdsForReady(pod)
+                && truth().machines().container(pod.uid()).isPresent()
+                && said.nodes().stream()
+                        .anyMatch(
+                                node -> node.name().toString().equals(pod.key().name()));
     }
 
     static boolean active(ClusterStatus status) {

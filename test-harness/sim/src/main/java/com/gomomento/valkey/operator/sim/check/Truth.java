@@ -46,12 +46,13 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
 
     /**
      * True if a pod should have ended more than 10 s ago, but nobody can confirm it: its machine is dead or cut off. A
-     * cluster can be complete without such a pod.
+     * cluster can be complete without such a pod, and without one that only the garbage collector calls Failed.
      */
     public boolean remnant(Stored pod) {
-        return pod.deadline()
-                .filter(deadline -> deadline.plus(CONFIRMING).isBefore(timeline.now()))
-                .isPresent();
+        return (pod.pod().state().finished() && machines.leftBehind(pod.uid()))
+                || pod.deadline()
+                        .filter(deadline -> deadline.plus(CONFIRMING).isBefore(timeline.now()))
+                        .isPresent();
     }
 
     /** True if the pod of a process still exists, whether the process runs or not. */

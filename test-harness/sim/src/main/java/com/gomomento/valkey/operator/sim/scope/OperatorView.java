@@ -221,7 +221,8 @@ final class OperatorView {
                         Optional.of(CREDENTIALS),
                         true,
                         Optional.of(ACCESS),
-                        OptionalInt.of(input.spec().members() - 1)),
+                        OptionalInt.of(input.spec().members()
+                                - Math.min(1, input.spec().replicasPerShard()))),
                 reports);
     }
 

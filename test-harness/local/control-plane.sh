@@ -68,7 +68,7 @@ start_dns() {
 .:53 {
     bind $DNS_ADDRESS
     errors
-    kubernetes cluster.local in-addr.arpa {
+    kubernetes $DNS_DOMAIN in-addr.arpa {
         kubeconfig $ADMIN_KUBECONFIG
         pods insecure
         ttl 1

@@ -84,7 +84,7 @@ containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
 clusterDNS: [$DNS_ADDRESS]
-clusterDomain: cluster.local
+clusterDomain: $DNS_DOMAIN
 resolvConf: ""
 address: $ADDRESS
 healthzBindAddress: $ADDRESS

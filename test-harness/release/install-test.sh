@@ -3,6 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 dev=(./dev --name "$1")
+export VALKEY_OPERATOR_DNS_DOMAIN=example.test
 work=$(mktemp -d)
 trap '"${dev[@]}" down; rm -rf "$work"' EXIT
 
@@ -29,6 +30,7 @@ helm install valkey "${chart[0]}" --create-namespace --wait
 kubectl apply -f deploy/samples/cluster-3x1.yaml
 kubectl wait valkeycluster/sample --for=condition=Ready --timeout=120s
 "${dev[@]}" valkey-cli default/sample set greeting hello
+[ "$(kubectl get valkeycluster/sample -o jsonpath='{.status.endpoint}')" = sample.default.svc.example.test:6379 ]
 helm upgrade valkey "${chart[0]}" --set watchNamespace=default,monitoring.metricsPort=8080,resources.limits.memory=1Gi --wait
 [ "$(kubectl auth can-i list secrets -n kube-system --as=system:serviceaccount:valkey-operator:valkey-operator)" = no ]
 scales_to 2

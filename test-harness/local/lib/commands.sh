@@ -168,7 +168,7 @@ run_inside() {
         "$@"
         return
     fi
-    printf 'nameserver %s\nsearch svc.cluster.local cluster.local\noptions ndots:5\n' "$DNS_ADDRESS" \
+    printf 'nameserver %s\nsearch svc.%s %s\noptions ndots:5\n' "$DNS_ADDRESS" "$DNS_DOMAIN" "$DNS_DOMAIN" \
         >"$STATE/resolv.conf"
     printf 'passwd: files\ngroup: files\nhosts: files dns\n' >"$STATE/nsswitch.conf" # no way round resolv.conf
     # shellcheck disable=SC2016 # the inner shell's parameters
@@ -193,7 +193,7 @@ command_valkey_cli() {
     root=$(dirname "$(grep -m1 /valkey-9 "$STATE/run/images")")/root
     mapfile -t tls < <(tls_arguments "$namespace" "$cluster")
     run_inside "$root/usr/lib64/ld-linux-x86-64.so.2" --library-path "$root/usr/lib/x86_64-linux-gnu" \
-        --argv0 valkey-cli "$root/usr/bin/valkey-cli" -c -h "$pod.$cluster.$namespace.svc.cluster.local" -p 6379 \
+        --argv0 valkey-cli "$root/usr/bin/valkey-cli" -c -h "$pod.$cluster.$namespace.svc.$DNS_DOMAIN" -p 6379 \
         "${tls[@]}" "$@"
 }
 

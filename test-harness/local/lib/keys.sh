@@ -26,7 +26,7 @@ make_keys() {
 # The server is reached under many names: from outside and inside through the loopback, from pods as the Service.
 make_certificates() {
     local names=DNS:localhost,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc
-    names+=,DNS:kubernetes.default.svc.cluster.local,IP:127.0.0.1,IP:$SERVICE_ADDRESS,IP:$DNS_ADDRESS
+    names+=,DNS:kubernetes.default.svc.$DNS_DOMAIN,IP:127.0.0.1,IP:$SERVICE_ADDRESS,IP:$DNS_ADDRESS
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 -subj "/CN=$ID" \
         -addext keyUsage=critical,keyCertSign,cRLSign -keyout "$KEEP/ca.key" -out "$KEEP/ca.crt" 2>/dev/null
     openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=kube-apiserver \

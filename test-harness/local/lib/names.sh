@@ -12,6 +12,7 @@ ALL_NODES=(node1 node2 node3)
 NODE_NETWORK=10.0.0         # node1 is .1, which is also where the cluster's DNS listens
 SERVICE_ADDRESS=10.96.0.1   # of the Service "kubernetes"
 DNS_ADDRESS=$NODE_NETWORK.1
+DNS_DOMAIN=${VALKEY_OPERATOR_DNS_DOMAIN:-cluster.local}
 PAUSE_IMAGE=docker.io/local/pause:1
 
 # use_instance NAME: sets what is derived from the instance's name.

@@ -21,7 +21,7 @@ nodes_are_ready() {
 }
 
 dns_answers() {
-    in_network timeout 2 busybox nslookup kubernetes.default.svc.cluster.local "$DNS_ADDRESS"
+    in_network timeout 2 busybox nslookup "kubernetes.default.svc.$DNS_DOMAIN" "$DNS_ADDRESS"
 }
 
 # instance_state: prints one word.

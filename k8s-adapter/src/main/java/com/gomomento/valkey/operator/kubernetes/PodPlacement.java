@@ -21,6 +21,9 @@ final class PodPlacement {
 
     private static final int CLUSTER_WEIGHT = 5;
 
+    /** A new replica on a machine without primaries can take one over later. Elsewhere it would have to be copied once more. */
+    private static final int PRIMARY_WEIGHT = 10;
+
     private PodPlacement() {}
 
     /** Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on machines without a zone label. */
@@ -42,6 +45,8 @@ final class PodPlacement {
                                     Map.of("key", "metadata.name", "operator", "NotIn", "values", List.of(machine)))
                             .toList());
         }
+        SortedMap<String, String> primaries = Markers.selector(key);
+        primaries.put(Markers.ROLE, "primary");
         SortedMap<String, Object> affinity = new TreeMap<>();
 
         affinity.put(
@@ -53,6 +58,7 @@ final class PodPlacement {
                         "preferredDuringSchedulingIgnoredDuringExecution",
                         List.of(
                                 apart(SHARD_WEIGHT, counted(Markers.labels(key, member.shard()), member)),
+                                apart(PRIMARY_WEIGHT, counted(primaries, member)),
                                 apart(CLUSTER_WEIGHT, counted(Markers.selector(key), member)))));
         return affinity;
     }

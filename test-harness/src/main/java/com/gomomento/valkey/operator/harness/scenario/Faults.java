@@ -13,7 +13,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import java.util.Map;
 public final class Faults {
 
     private static final String QUOTA = "pods";
-    private static final Duration OBEYED = Duration.ofSeconds(30);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final KubernetesClient client;
@@ -104,26 +102,16 @@ public final class Faults {
     }
 
     /**
-     * Ends a pod as kubelet or the pod garbage collector would: phase Failed with a reason, such as Evicted, NodeAffinity or
-     * OutOfcpu. kubelet obeys a phase that says that all is over, and ends the container; but a status that it writes in the
-     * same moment wins, so that it may have to be told again.
+     * Ends a pod as its kubelet would: phase Failed with a reason, such as Evicted, NodeAffinity or OutOfcpu. The server is killed, too,
+     * because the operator does not believe a phase while the server answers.
      */
     public void fail(Pod pod, String reason, String message) {
         history.note("pod " + pod.getMetadata().getName() + " fails: " + reason);
-        Map<String, String> status = new HashMap<>(Map.of("phase", "Failed", "reason", reason, "message", message));
-        Patience.until(OBEYED, "kubelet to end pod " + pod.getMetadata().getName(), () -> {
-            Pod now = client.resource(pod).get();
-            if (now == null || now.getMetadata().getDeletionTimestamp() != null) {
-                return true;
-            }
-            boolean failed = "Failed".equals(now.getStatus().getPhase());
-            if (!failed) {
-                client.resource(new PodBuilder(pod).build())
-                        .subresource("status")
-                        .patch(MERGE, Serialization.asJson(Map.of("status", status)));
-            }
-            return failed && processes.of(pod).isEmpty();
-        });
+        Map<String, String> status = Map.of("phase", "Failed", "reason", reason, "message", message);
+        client.resource(new PodBuilder(pod).build())
+                .subresource("status")
+                .patch(MERGE, Serialization.asJson(Map.of("status", status)));
+        kill(pod);
     }
 
     /** Changes a label of a pod. */

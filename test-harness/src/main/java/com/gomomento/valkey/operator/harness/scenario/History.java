@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
+import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -27,6 +28,7 @@ public final class History implements AutoCloseable {
     private final List<Event> events = new ArrayList<>();
     private final List<String> dishonest = new ArrayList<>();
     private final Map<String, String> last = new HashMap<>();
+    private final Set<String> movedApart = new TreeSet<>();
     private final Set<String> podNames = new TreeSet<>();
     private final Map<String, List<String>> lifecycles = new HashMap<>();
     private final List<ClusterView> statuses = new ArrayList<>();
@@ -65,6 +67,11 @@ public final class History implements AutoCloseable {
     /** Names of all pods that ever were. */
     public synchronized Set<String> podNames() {
         return new TreeSet<>(podNames);
+    }
+
+    /** How many pods were made to get a member off a crowded machine. That depends on where the scheduler had put the others. */
+    public synchronized int movedApart() {
+        return movedApart.size();
     }
 
     /** Every {@code status.lifecycle} that a ValkeyNode has had, in order. */
@@ -125,6 +132,12 @@ public final class History implements AutoCloseable {
     private synchronized void pod(Watcher.Action action, Pod pod) {
         tell("pod " + pod.getMetadata().getName(), action == Watcher.Action.DELETED ? "gone" : describe(pod));
         podNames.add(pod.getMetadata().getName());
+        if (!pod.getMetadata()
+                .getAnnotations()
+                .getOrDefault("valkey.gomomento.com/avoids", "")
+                .isEmpty()) {
+            movedApart.add(pod.getMetadata().getName());
+        }
         podListeners.forEach(listener -> listener.accept(pod));
     }
 

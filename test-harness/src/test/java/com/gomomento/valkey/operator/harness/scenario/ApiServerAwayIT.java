@@ -58,7 +58,7 @@ class ApiServerAwayIT {
         canaries.assertAll();
         assertThat(scenario.history().podNames())
                 .as("one was lost, one was made")
-                .hasSize(7);
+                .hasSize(7 + scenario.history().movedApart());
         scenario.check(cluster).calmWithin(HEALING, Duration.ofSeconds(5));
     }
 }

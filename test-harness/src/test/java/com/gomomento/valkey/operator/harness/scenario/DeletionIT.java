@@ -122,7 +122,8 @@ class DeletionIT {
                 () -> cluster.pods().stream()
                         .noneMatch(pod -> before.contains(pod.getMetadata().getName())));
         scenario.check(cluster).settled(FORMING);
-        assertThat(scenario.history().podNames()).hasSize(12);
+        assertThat(scenario.history().podNames())
+                .hasSize(12 + scenario.history().movedApart());
     }
 
     private static Map<String, Object> stalled(Scenario scenario) {

@@ -98,7 +98,7 @@ class LostPodIT {
 
         assertThat(scenario.history().podNames())
                 .as("a pod for each that was lost")
-                .hasSize(6 + 4);
+                .hasSize(6 + 4 + scenario.history().movedApart());
         assertThat(scenario.operatorLines())
                 .anyMatch(line -> line.says("primary has ended, issued FAILOVER FORCE on replica"));
         checks.calm(Duration.ofSeconds(10));

@@ -46,7 +46,7 @@ class NetworkCutIT {
         canaries.assertAll();
         assertThat(scenario.history().podNames())
                 .as("a pod for each that was cut off")
-                .hasSize(6 + 3);
+                .hasSize(6 + 3 + scenario.history().movedApart());
     }
 
     /** It answers the operator, so that it is not dead; once the cut is mended it follows whoever was elected. */

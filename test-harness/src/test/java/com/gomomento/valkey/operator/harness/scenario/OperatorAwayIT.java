@@ -54,7 +54,7 @@ class OperatorAwayIT {
             operator.scale(1);
         }
         canaries.assertAll();
-        assertThat(scenario.history().podNames()).hasSize(8);
+        assertThat(scenario.history().podNames()).hasSize(8 + scenario.history().movedApart());
     }
 
     /** The next operator has never seen the passwords, and servers that run know no others. */

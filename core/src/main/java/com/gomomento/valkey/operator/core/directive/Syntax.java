@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 /** Finds what a server would refuse, before any server or file gets it. */
 public final class Syntax {
 
-    /** Servers take these in their file and list none of them. They ignore all but the first. */
-    private static final Set<String> UNLISTED =
-            Set.of("loadmodule", "list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
+    /** Servers take these in their file, and ignore them. */
+    public static final Set<String> OBSOLETE =
+            Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
 
     /** A name this many typos away from a known one is taken for a slip. */
     private static final int TYPOS = 3;
@@ -74,7 +74,7 @@ public final class Syntax {
                     .map(first -> "but it needs Valkey " + first.release() + " and the image has " + version);
         }
         boolean ofModule = name.contains(".") && server.directives().containsKey("loadmodule");
-        return UNLISTED.contains(name) || ofModule || isUntested(version)
+        return name.equals("loadmodule") || OBSOLETE.contains(name) || ofModule || isUntested(version)
                 ? Optional.empty()
                 : Optional.of("but Valkey " + version.release() + " has no such directive"
                         + nearest(name)

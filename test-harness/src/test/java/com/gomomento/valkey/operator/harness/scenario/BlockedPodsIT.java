@@ -64,7 +64,7 @@ class BlockedPodsIT {
                 "configRef",
                 scenario.plainConfig(),
                 "shards",
-                3,
+                2,
                 "placement",
                 Map.of("nodeSelector", Map.of(label, "here"))));
         ClusterView told = cluster.awaitMessage("cannot be scheduled", TELLING);

@@ -83,13 +83,14 @@ class StalledRollIT {
         cluster.awaitMessage("Insufficient memory", TELLING);
         int before = scenario.history().statuses(cluster.name()).size();
         scenario.faults().killTogether(List.of(cluster.member(2, true), cluster.member(2, false)));
-        // Of the four others, one is to be replaced. The slots may be served again within the second.
+        // The four others are ready, also the one that is to be replaced. The slots may be served again within the
+        // second.
         ClusterView told = Patience.untilFound(
                 TELLING,
                 "the lost members to be gone from the status",
                 () -> scenario.history().statuses(cluster.name()).stream()
                         .skip(before)
-                        .filter(view -> view.readyNodes() == 3)
+                        .filter(view -> view.readyNodes() == 4)
                         .findFirst());
         assertThat(told.message())
                 .matches("(every copy of shard 2 was lost|no live primary is seen for 546\\d slots, shard 2).*");

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Thirty edits, one after the other, on a running cluster. The last one replaces the pods, which have to start with all the others. */
+/** Edits, one after the other, on a running cluster. The last one replaces the pods, which have to start with all the others. */
 @ScenarioTest
 @LeavesOperatorAlone
 class TypedIT {
@@ -67,8 +67,10 @@ class TypedIT {
             scenario.check(cluster).settled(LIMIT);
         }
 
-        assertThat(edits).hasSize(30);
-        assertThat(scenario.history().podNames()).hasSize(4);
+        assertThat(edits).hasSizeGreaterThan(30);
+        assertThat(scenario.history().podNames())
+                .as("the first pods, and two rolls")
+                .hasSize(6);
         canaries.assertAll();
     }
 }

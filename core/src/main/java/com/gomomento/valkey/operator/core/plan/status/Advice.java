@@ -37,6 +37,9 @@ public final class Advice {
         if ("yes".equals(server.directives().get("appendonly"))) {
             sentences.add("appendonly is yes, but its file is lost with the pod; only replicas keep data");
         }
+        server.directives().keySet().stream()
+                .filter(Syntax.OBSOLETE::contains)
+                .forEach(name -> sentences.add(name + " has no effect in Valkey"));
         String restart = situation.declaration().requests().get(ClusterDeclaration.RESTART);
         if (restart != null && situation.declaration().restartAt().isEmpty()) {
             sentences.add("annotation " + ClusterDeclaration.RESTART + " is '"

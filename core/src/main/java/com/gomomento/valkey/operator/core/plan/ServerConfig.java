@@ -302,10 +302,9 @@ public final class ServerConfig {
      */
     public static SortedSet<String> usersDirectives(PodView pod, Optional<ClusterSpec> known) {
         return new TreeSet<>(Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES))
-                .map(text -> Directives.read(text).values())
-                .or(() -> known.map(spec -> spec.server().directives()))
-                .orElseGet(TreeMap::new)
-                .keySet());
+                .map(Directives::names)
+                .or(() -> known.map(spec -> spec.server().directives().keySet()))
+                .orElseGet(Set::of));
     }
 
     /**

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -48,16 +49,14 @@ final class ActionJournal {
 
     /** Returns the warning about a write that is not known to have been made. */
     static Optional<Journal.Entry> failure(ClusterKey key, String action, ActionResult result) {
-        return error(result)
-                .map(words -> of(
-                        Journal.Level.WARN,
-                        key,
-                        CONTROLLER,
-                        "reconcile error, requeuing",
-                        "action",
-                        action,
-                        "error",
-                        words));
+        return error(result).map(words -> failure(key, List.of(), action, words));
+    }
+
+    /** Returns the warning for a step that is tried again. {@code subject} has names and values of further fields. */
+    static Journal.Entry failure(ClusterKey key, List<String> subject, String action, String error) {
+        List<String> fields = new ArrayList<>(subject);
+        fields.addAll(List.of("action", action, "error", error));
+        return of(Journal.Level.WARN, key, CONTROLLER, "reconcile error, requeuing", fields.toArray());
     }
 
     /** Returns why an action is not known to have been done. */

@@ -48,7 +48,7 @@ final class PodlessServers {
     }
 
     /** Asks {@code targets}. Adds servers to them whose pods are gone and that may still run. */
-    static SortedMap<NodeName, NodeReport> ask(
+    private static SortedMap<NodeName, NodeReport> ask(
             ValkeyPort valkey,
             SortedMap<NodeName, ValkeyPort.Target> targets,
             Optional<Trust> tls,

@@ -355,9 +355,6 @@ public final class ReconcileLoop {
     }
 
     private void warn(ClusterKey key, List<String> subject, String action, String error) {
-        List<String> fields = new ArrayList<>(subject);
-        fields.addAll(List.of("action", action, "error", error));
-        journal.record(ActionJournal.of(
-                Journal.Level.WARN, key, "operator.controller", "reconcile error, requeuing", fields.toArray()));
+        journal.record(ActionJournal.failure(key, subject, action, error));
     }
 }

@@ -91,6 +91,11 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
                 .doubting(noted.doubtful.stream().map(Directive::nameOf).collect(Collectors.toSet()));
     }
 
+    /** Returns the names that {@link #read} finds, without the work on their values. */
+    public static Set<String> names(String note) {
+        return parse(note).values.keySet().stream().map(Directive::nameOf).collect(Collectors.toSet());
+    }
+
     /**
      * Returns what {@code CONFIG SET} has to set to reach {@code target}. Empty if a running server can't get there:
      *

@@ -56,7 +56,7 @@ spec:
                   maxLength: 253
                 resources:
                   type: object
-                  description: CPU and memory of each member, both as request and as limit. Both are required, here or in a base.
+                  description: CPU and memory of each member, both as request and as limit. What is set neither here nor in a base has no limit.
                   properties:
                     cpu:
                       description: Cores, from 1m to 4096, such as 500m, 0.5 or 2.

@@ -31,6 +31,7 @@ spec:
         - {name: Memory%, type: number, jsonPath: .status.utilization.memoryPercent, priority: 1}
         - {name: Ops/s, type: number, jsonPath: .status.utilization.opsPerSecond, priority: 1}
         - {name: Sampled, type: date, jsonPath: .status.utilization.sampledAt, priority: 1}
+        - {name: Image, type: string, jsonPath: .spec.image}
       schema:
         openAPIV3Schema:
           type: object
@@ -43,6 +44,7 @@ spec:
             spec:
               type: object
               # A ValkeyNode of v0.6 keeps its own fields, and has no shard and ordinal until it is adopted.
+              # New ones have its image and shardIndex, too.
               x-kubernetes-preserve-unknown-fields: true
               required: [clusterName]
               x-kubernetes-validations:

@@ -137,14 +137,13 @@ final class OwnedObjects {
 
     /** The ValkeyNode of a member. */
     static Map<String, Object> node(ClusterDeclaration owner, CreateMember member) {
-        Map<String, Object> node = object(
-                ResourceKind.NODE,
-                owner,
-                Names.member(owner.key(), member.name()),
-                Map.of(
-                        "spec",
-                        ResourceEncoder.nodeSpec(
-                                owner.key().name(), member.shard(), member.ordinal(), member.replaces())));
+        Map<String, Object> spec =
+                ResourceEncoder.nodeSpec(owner.key().name(), member.shard(), member.ordinal(), member.replaces());
+        // Scripts that were written for v0.6 read these two.
+        spec.put("image", member.spec().server().image());
+        spec.put("shardIndex", member.shard().index());
+        Map<String, Object> node =
+                object(ResourceKind.NODE, owner, Names.member(owner.key(), member.name()), Map.of("spec", spec));
         withLabels(node, Markers.labels(owner.key(), member.shard()));
         return node;
     }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.kubernetes;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -102,8 +103,8 @@ final class PodReader {
         KubeObject limits = container.at("resources", "limits");
         return ServerConfig.template(
                 container.text("image").orElse(""),
-                limits.text("cpu").orElse(""),
-                limits.text("memory").orElse(""),
+                limits.text("cpu").orElse(Resources.NONE),
+                limits.text("memory").orElse(Resources.NONE),
                 new Placement(
                         PodPlacement.zones(spec),
                         ZoneSpread.BEST_EFFORT,

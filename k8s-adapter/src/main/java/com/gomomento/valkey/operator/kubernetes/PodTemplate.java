@@ -203,7 +203,8 @@ final class PodTemplate {
 
     /** Sets requests equal to limits, so that a member can rely on all the resources it may use. */
     static Map<String, Object> resources(String cpu, String memory) {
-        Map<String, String> amounts = Map.of("cpu", cpu, "memory", memory);
+        Map<String, String> amounts = new TreeMap<>(Map.of("cpu", cpu, "memory", memory));
+        amounts.values().removeIf(Resources.NONE::equals);
         return Map.of("requests", amounts, "limits", amounts);
     }
 

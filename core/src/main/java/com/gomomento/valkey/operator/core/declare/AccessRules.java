@@ -47,10 +47,12 @@ final class AccessRules {
         for (UserDeclaration user : users) {
             String before = listedIn.putIfAbsent(user.username(), where);
             if (before != null) {
-                problems.add(where + " names user '" + printable(user.username()) + "'"
-                        + (before.equals(where)
-                                ? " twice, but may name each user only once"
-                                : ", but " + before + " already has a user of this name"));
+                problems.add(
+                        where + " names user '" + printable(user.username()) + "'"
+                                + (before.equals(where)
+                                        ? " twice, but may name each user only once"
+                                        : ", but " + before + " already has a user of this name"),
+                        V06Errors.duplicate(printable(user.username())));
             }
             resolved.add(resolve(where, user));
         }
@@ -152,8 +154,10 @@ final class AccessRules {
         Catalog.Entry<Catalog.AccessRole> entry = catalog.roles().get(roleRef);
         return switch (entry) {
             case null -> {
-                problems.add("roleRef of user '" + printable(username) + "' is '" + roleRef
-                        + "', and there is no ValkeyRole of that name");
+                problems.add(
+                        "roleRef of user '" + printable(username) + "' is '" + roleRef
+                                + "', and there is no ValkeyRole of that name",
+                        V06Errors.roleNotFound(roleRef, username));
                 yield Optional.empty();
             }
             case Catalog.Unusable<Catalog.AccessRole>(String reason) -> {

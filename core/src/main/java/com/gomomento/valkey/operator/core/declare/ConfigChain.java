@@ -55,14 +55,18 @@ record ConfigChain(
         while (next.isPresent()) {
             String name = next.get();
             if (chain.containsKey(name)) {
-                problems.add("ValkeyConfigs inherit from each other in a loop: "
-                        + loop(new ArrayList<>(chain.keySet()), name));
+                problems.add(
+                        "ValkeyConfigs inherit from each other in a loop: "
+                                + loop(new ArrayList<>(chain.keySet()), name),
+                        V06Errors.LOOP);
                 return Optional.empty();
             }
             Catalog.Entry<Catalog.Config> entry = catalog.configs().get(name);
             switch (entry) {
                 case null -> {
-                    problems.add(referrer + " is '" + name + "', and there is no ValkeyConfig of that name");
+                    problems.add(
+                            referrer + " is '" + name + "', and there is no ValkeyConfig of that name",
+                            V06Errors.notFound("ValkeyConfig", name));
                     return Optional.empty();
                 }
                 case Catalog.Unusable<Catalog.Config>(String reason) -> {

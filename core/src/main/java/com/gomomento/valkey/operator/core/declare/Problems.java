@@ -1,7 +1,9 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects everything that is wrong with an input, so that the user can fix it in one go. */
 final class Problems {
@@ -10,11 +12,21 @@ final class Problems {
     private static final int SHOWN = 5;
 
     private final List<String> sentences = new ArrayList<>();
+    private final Set<String> errorsOfV06 = new LinkedHashSet<>();
 
     void add(String sentence) {
         if (!sentences.contains(sentence)) {
             sentences.add(sentence);
         }
+    }
+
+    void add(String sentence, String errorOfV06) {
+        add(sentence);
+        errorsOfV06.add(errorOfV06);
+    }
+
+    List<String> errorsOfV06() {
+        return errorsOfV06.stream().limit(SHOWN).toList();
     }
 
     boolean isEmpty() {

@@ -69,6 +69,13 @@ public final class SpecResolver {
         return new SpecResolver(declaration, catalog).resolve(defaultZoneSpread);
     }
 
+    /** Returns what v0.6 would log about the problems of a spec, for alerts that match its words. Empty if it had none for them. */
+    public static List<String> errorsOfV06(ClusterDeclaration declaration, Catalog catalog) {
+        SpecResolver resolver = new SpecResolver(declaration, catalog);
+        resolver.resolve(ZoneSpread.BEST_EFFORT);
+        return resolver.problems.errorsOfV06();
+    }
+
     private Resolution resolve(ZoneSpread defaultZoneSpread) {
         if (References.secrets(declaration, catalog).size() > References.MOST_SECRETS) {
             return new Resolution.Unusable("passwordSecretRefs and tls name more than " + References.MOST_SECRETS
@@ -150,7 +157,7 @@ public final class SpecResolver {
         Optional<ServerVersion> version = image.flatMap(found -> version(chain, found));
         Optional<Resources> resources = resources(chain);
         SortedMap<String, String> directives = directives(chain);
-        resources.ifPresent(given -> checkMaxmemory(chain, given));
+        resources.filter(Resources::limitsMemory).ifPresent(given -> checkMaxmemory(chain, given));
         if (image.isEmpty() || version.isEmpty() || resources.isEmpty()) {
             return Optional.empty();
         }
@@ -165,16 +172,21 @@ public final class SpecResolver {
     }
 
     private Optional<Catalog.Image> image(ConfigChain chain) {
-        Optional<Sourced<String>> imageRef = needed(chain, "imageRef", chain.imageRef());
+        Optional<Sourced<String>> imageRef = chain.imageRef();
         if (imageRef.isEmpty()) {
+            problems.add(
+                    "imageRef is missing, set it in ValkeyConfig '" + String.join("' or '", chain.names()) + "'",
+                    V06Errors.noImageRef(chain.names().getLast()));
             return Optional.empty();
         }
         String name = imageRef.get().value();
         Catalog.Entry<Catalog.Image> entry = catalog.images().get(name);
         return switch (entry) {
             case null -> {
-                problems.add("imageRef of " + imageRef.get().where() + " is '" + name
-                        + "', and there is no ValkeyImage of that name");
+                problems.add(
+                        "imageRef of " + imageRef.get().where() + " is '" + name
+                                + "', and there is no ValkeyImage of that name",
+                        V06Errors.notFound("ValkeyImage", name));
                 yield Optional.empty();
             }
             case Catalog.Unusable<Catalog.Image>(String reason) -> {
@@ -205,14 +217,15 @@ public final class SpecResolver {
     }
 
     private Optional<Resources> resources(ConfigChain chain) {
-        Optional<Sourced<String>> cpu =
-                needed(chain, "resources.cpu", chain.cpu()).filter(this::isCpu);
-        Optional<Sourced<String>> memory = needed(chain, "resources.memory", chain.memory());
-        Optional<Long> bytes = memory.flatMap(this::memoryBytes);
-        if (cpu.isEmpty() || memory.isEmpty() || bytes.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Resources(cpu.get().value(), memory.get().value(), bytes.get()));
+        boolean cpuIsUsable = chain.cpu().map(this::isCpu).orElse(true);
+        return chain.memory()
+                .map(this::memoryBytes)
+                .orElse(Optional.of(0L))
+                .filter(_ -> cpuIsUsable)
+                .map(bytes -> new Resources(
+                        chain.cpu().map(Sourced::value).orElse(Resources.NONE),
+                        chain.memory().map(Sourced::value).orElse(Resources.NONE),
+                        bytes));
     }
 
     private boolean isCpu(Sourced<String> cpu) {
@@ -283,12 +296,5 @@ public final class SpecResolver {
                     + MemorySize.inMegabytes(MemoryBudget.safeMaxmemory(resources.memoryBytes()))
                     + ", and 0 would mean no limit");
         }
-    }
-
-    private Optional<Sourced<String>> needed(ConfigChain chain, String field, Optional<Sourced<String>> value) {
-        if (value.isEmpty()) {
-            problems.add(field + " is missing, set it in ValkeyConfig '" + String.join("' or '", chain.names()) + "'");
-        }
-        return value;
     }
 }

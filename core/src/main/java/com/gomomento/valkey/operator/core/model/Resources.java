@@ -3,9 +3,9 @@ package com.gomomento.valkey.operator.core.model;
 /**
  * CPU and memory of one member. Requests and limits are equal.
  *
- * @param cpu Kubernetes quantity, unchanged from the spec
- * @param memory Kubernetes quantity, unchanged from the spec
- * @param memoryBytes the same amount of memory in bytes, 1 or more
+ * @param cpu Kubernetes quantity, unchanged from the spec, or {@link #NONE}
+ * @param memory Kubernetes quantity, unchanged from the spec, or {@link #NONE}
+ * @param memoryBytes the same amount of memory in bytes, 1 or more; 0 for {@link #NONE}
  * @param dataPercent how much of the memory is for data if the user does not set {@code maxmemory}, 1 to 100
  */
 public record Resources(String cpu, String memory, long memoryBytes, int dataPercent) {
@@ -16,6 +16,9 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
      */
     public static final int DATA_PERCENT = 70;
 
+    /** No request and no limit. Kubernetes reads this quantity so, too. */
+    public static final String NONE = "0";
+
     /** Creates the resources of a server that uses the default share of its memory for data. */
     public Resources(String cpu, String memory, long memoryBytes) {
         this(cpu, memory, memoryBytes, DATA_PERCENT);
@@ -25,7 +28,7 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
     public Resources {
         Check.notBlank("cpu", cpu);
         Check.notBlank("memory", memory);
-        Check.atLeast("memory in bytes", 1, memoryBytes);
+        Check.atLeast("memory in bytes", memory.equals(NONE) ? 0 : 1, memoryBytes);
         Check.that(
                 dataPercent >= 1 && dataPercent <= 100, "share for data is " + dataPercent + ", allowed is 1 to 100");
     }
@@ -33,5 +36,15 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
     /** Returns a copy with another share of the memory for data. */
     public Resources withDataPercent(int percent) {
         return new Resources(cpu, memory, memoryBytes, percent);
+    }
+
+    /** True if memory has a limit. */
+    public boolean limitsMemory() {
+        return !memory.equals(NONE);
+    }
+
+    /** True if both have a limit. Only such pods are resized in place, because a resize must keep a pod's class of service. */
+    public boolean limitsBoth() {
+        return limitsMemory() && !cpu.equals(NONE);
     }
 }

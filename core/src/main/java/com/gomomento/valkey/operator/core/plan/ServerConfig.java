@@ -168,7 +168,7 @@ public final class ServerConfig {
         SortedMap<String, String> users = spec.server().directives();
         SortedMap<String, String> directives = new TreeMap<>();
         long maxmemory = maxmemory(spec);
-        if (!users.containsKey("maxmemory")) {
+        if (!users.containsKey("maxmemory") && maxmemory != Long.MAX_VALUE) {
             directives.put("maxmemory", Long.toString(maxmemory));
         }
         Resources resources = spec.server().resources();
@@ -217,13 +217,14 @@ public final class ServerConfig {
     }
 
     private static long dataBytes(Resources resources) {
-        return resources.memoryBytes() / 100 * resources.dataPercent();
+        return resources.limitsMemory() ? resources.memoryBytes() / 100 * resources.dataPercent() : Long.MAX_VALUE;
     }
 
-    /** Returns how many bytes servers may use for data. */
+    /** Returns how many bytes servers may use for data; {@link Long#MAX_VALUE} if nothing limits it. */
     public static long maxmemory(ClusterSpec spec) {
         return Optional.ofNullable(spec.server().directives().get("maxmemory"))
                 .flatMap(MemorySize::parseBytes)
+                .filter(bytes -> bytes > 0)
                 .orElse(dataBytes(spec.server().resources()));
     }
 

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -74,12 +73,8 @@ final class AccessStep {
         }
         if (resolution instanceof Resolution.Unusable) {
             // Log alerts that were written for v0.6 match these words.
-            References.missing(declaration(), catalog())
-                    .forEach(missing -> warn(
-                            "operator.controller",
-                            "reference cannot be resolved",
-                            "error",
-                            kind(missing.kind()) + " \"" + missing.name() + "\" not found"));
+            SpecResolver.errorsOfV06(declaration(), catalog())
+                    .forEach(error -> warn("operator.controller", "reference cannot be resolved", "error", error));
         }
         AccessLedger known = ledger.access();
         Optional<UsersStep> users = context.valkey().users().map(port -> new UsersStep(this, port, known));
@@ -102,14 +97,6 @@ final class AccessStep {
                                 Refusals.next(next.refusals(), writes, context.now()),
                                 next.pending(),
                                 next.directives()));
-    }
-
-    private static String kind(References.Kind kind) {
-        return switch (kind) {
-            case CONFIG -> "ValkeyConfig";
-            case IMAGE -> "ValkeyImage";
-            case ROLE -> "ValkeyRole";
-        };
     }
 
     Context context() {

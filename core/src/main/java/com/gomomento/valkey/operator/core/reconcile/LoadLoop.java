@@ -78,8 +78,10 @@ public final class LoadLoop {
             LoadSample second = later.get(pod.name());
             if (first != null && second != null && isOneInterval(first, second)) {
                 ServerConfig.limits(pod)
-                        .filter(limits -> limits.cpuMillis() > 0)
-                        .flatMap(limits -> Utilization.between(first, second, limits.cpuMillis() / 1000.0))
+
+                        // Without a limit, the measure is the one core that runs the commands.
+                        .map(limits -> limits.cpuMillis() > 0 ? limits.cpuMillis() / 1000.0 : 1.0)
+                        .flatMap(cpus -> Utilization.between(first, second, cpus))
                         .ifPresent(found -> utilization.put(pod.name(), found));
             }
         }

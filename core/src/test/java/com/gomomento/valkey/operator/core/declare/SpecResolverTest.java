@@ -147,13 +147,10 @@ class SpecResolverTest {
     }
 
     @Test
-    void wantsImageCpuAndMemorySomewhereInTheChain() {
+    void wantsOnlyAnImageSomewhereInTheChain() {
         world.config("production", "base", "", "", "", Map.of()).config("base", "", "", "", "", Map.of());
 
-        assertThat(sentence())
-                .isEqualTo("imageRef is missing, set it in ValkeyConfig 'production' or 'base';"
-                        + " resources.cpu is missing, set it in ValkeyConfig 'production' or 'base';"
-                        + " resources.memory is missing, set it in ValkeyConfig 'production' or 'base'");
+        assertThat(sentence()).isEqualTo("imageRef is missing, set it in ValkeyConfig 'production' or 'base'");
     }
 
     @ParameterizedTest

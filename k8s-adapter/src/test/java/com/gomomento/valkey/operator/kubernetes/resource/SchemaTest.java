@@ -91,7 +91,7 @@ class SchemaTest {
     @ParameterizedTest
     @CsvSource({
         "CLUSTER, 'State, Shards, Replicas, Ready, Version, Age', 'Config, Message'",
-        "NODE, 'Cluster, Shard, Role, Lifecycle, IP, Age', 'CPU%, Memory%, Ops/s, Sampled'",
+        "NODE, 'Cluster, Shard, Role, Lifecycle, IP, Age, Image', 'CPU%, Memory%, Ops/s, Sampled'",
         "IMAGE, 'Repository, Tag, Version, Age', 'Digest'",
         "CONFIG, 'Base, Image, CPU, Memory, Age', ''",
         "ROLE, 'Age', ''",

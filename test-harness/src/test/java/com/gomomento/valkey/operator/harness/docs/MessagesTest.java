@@ -41,9 +41,9 @@ class MessagesTest {
     private static final Pattern UNSEEN = Pattern.compile(
             "\\w*Exception|No|that|atLeast|notBlank|requireNonNull|tell|tellOnce|waitUntil|contains|equals|startsWith|replaceAll");
 
-    /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file, and what CONFIGURATION.md has. */
+    /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file and the log, and what CONFIGURATION.md has. */
     private static final Pattern OTHER_FILES = Pattern.compile(
-            "(KubernetesAction|ValkeyAction|ResizePod|AccessFile|DirectiveTable|Spelling|Syntax)\\.java:.*");
+            "(KubernetesAction|ValkeyAction|ResizePod|AccessFile|DirectiveTable|Spelling|Syntax|V06Errors)\\.java:.*");
 
     /** Other texts that are no messages: words of the server that the operator looks for, keys, and parts of a message. */
     private static final Set<String> OTHER_TEXTS = Set.of(

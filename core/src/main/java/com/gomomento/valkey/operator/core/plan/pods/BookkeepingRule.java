@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -11,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.MemberLifecycle;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.port.Journal;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -46,6 +49,22 @@ public final class BookkeepingRule implements Rule {
             if (stays && !status.equals(member.record().status())) {
                 draft.act(new KubernetesAction.WriteRecordStatus(
                         member.name(), member.record().uid(), status));
+                if (member.record().status().lifecycle() == Lifecycle.JOINING
+                        && status.lifecycle() == Lifecycle.ACTIVE
+                        && situation
+                                .cluster()
+                                .published()
+                                .filter(told -> told.state() != ClusterState.CREATING)
+                                .isPresent()) {
+                    draft.tellOnce(
+                            member.name().value(),
+                            "",
+                            Journal.Level.INFO,
+                            "operator.controller.membership",
+                            "completed join",
+                            "node",
+                            member.name().value());
+                }
             }
             if (!member.lost()) {
                 member.pod().ifPresent(there -> mark(member, there, common, madeWith, situation, draft));

@@ -74,8 +74,15 @@ final class MemberSize {
 
     /** Returns why a pod does not get the memory for a copy that it notes, in Kubernetes' words; empty if nothing is known against it. */
     static Optional<String> refusalOfRoom(PodView pod, Situation situation) {
-        return ServerConfig.resources(pod)
-                .flatMap(made -> InPlaceResize.refusal(pod, made.cpu(), Long.toString(CopyRoom.noted(pod)), situation));
+        Optional<Resources> resources = ServerConfig.resources(pod);
+        if (resources.filter(Resources::limitsBoth).isEmpty()
+                && (resources.isPresent() || pod.annotations().containsKey(Markers.ADOPTED))) {
+            return Optional.of("only pods that this operator made with both cpu and memory are resized");
+        }
+        return pod.sizing().isEmpty()
+                ? Optional.of("this Kubernetes can't resize a running pod")
+                : resources.flatMap(
+                        made -> InPlaceResize.refusal(pod, made.cpu(), Long.toString(CopyRoom.noted(pod)), situation));
     }
 
     /** Asks for more CPU as well, unless the machine has none to spare. */

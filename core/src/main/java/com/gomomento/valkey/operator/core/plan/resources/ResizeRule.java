@@ -77,6 +77,7 @@ public final class ResizeRule implements Rule {
         boolean changes = situation.inputs().hasCurrentTemplate(member) ? noted && most != wanted : most > wanted;
         if (!changes
                 || limit.isEmpty()
+                || wanted == Long.MAX_VALUE
                 || situation.spec().server().directives().containsKey("maxmemory")) {
             return false;
         }
@@ -91,16 +92,13 @@ public final class ResizeRule implements Rule {
     private static void apply(Member member, PodView pod, boolean changes, Situation situation, Draft draft) {
         boolean copied = CopyRoom.isCopied(member, situation) || draft.isCopySource(member);
         if (copied && CopyRoom.isLacking(member, situation)) {
-            Optional<String> refusal = pod.sizing().isEmpty()
-                    ? Optional.of("this Kubernetes can't resize a running pod")
-                    : MemberSize.refusalOfRoom(pod, situation);
-            tellLack(member, refusal, situation, draft);
+            tellLack(member, MemberSize.refusalOfRoom(pod, situation), situation, draft);
         }
         Optional<Resources> made = ServerConfig.resources(pod);
         if (made.isEmpty()) {
             return;
         }
-        if (pod.sizing().isEmpty()) {
+        if (pod.sizing().isEmpty() || !made.get().limitsBoth()) {
             if (CopyRoom.noted(pod) > 0 && situation.inputs().hasCurrentTemplate(member)) {
                 MemberSize.noteSize(pod, 0, draft);
             }

@@ -43,7 +43,7 @@ public final class MemoryRisk {
         Resources resources = spec.server().resources();
         long safe = MemoryBudget.safeMaxmemory(resources.memoryBytes());
         return Optional.ofNullable(spec.server().directives().get(MAXMEMORY))
-                .filter(_ -> ServerConfig.maxmemory(spec) > safe)
+                .filter(_ -> resources.limitsMemory() && ServerConfig.maxmemory(spec) > safe)
                 .map(text -> "maxmemory is " + text + " in a container of " + resources.memory()
                         + (isDeadly(spec)
                                 ? ", so the kernel kills each server as soon as it is full"
@@ -69,7 +69,8 @@ public final class MemoryRisk {
                         .map(text -> Optional.ofNullable(
                                                 Directives.parse(text).values().get(MAXMEMORY))
                                         .flatMap(MemorySize::parseBytes)
+                                        .filter(_ -> resources.limitsMemory())
                                         .orElse(0L)
-                                / (double) resources.memoryBytes()));
+                                / (double) Math.max(1, resources.memoryBytes())));
     }
 }

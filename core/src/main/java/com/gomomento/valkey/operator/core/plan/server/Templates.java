@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.server;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
@@ -84,7 +85,9 @@ public final class Templates {
         ServerSpec wanted = specOf(pod.shard()).server();
         return !isCurrent(pod.name())
                 && pod.sizing().isPresent()
+                && wanted.resources().limitsBoth()
                 && ServerConfig.resources(pod)
+                        .filter(Resources::limitsBoth)
                         .map(made -> ServerConfig.template(wanted.image(), made.cpu(), made.memory(), spec.placement()))
                         .equals(pod.template());
     }

@@ -82,6 +82,7 @@ public final class CopyRoom {
     public static OptionalLong limit(Member member) {
         return member.pod().flatMap(ServerConfig::limits).stream()
                 .mapToLong(PodView.Limits::memoryBytes)
+                .filter(bytes -> bytes > 0)
                 .findFirst();
     }
 
@@ -89,6 +90,7 @@ public final class CopyRoom {
     public static OptionalLong limit(Member member, Situation situation) {
         return limits(member, situation).stream()
                 .mapToLong(PodView.Limits::memoryBytes)
+                .filter(bytes -> bytes > 0)
                 .findFirst();
     }
 
@@ -106,7 +108,10 @@ public final class CopyRoom {
      * neither Kubernetes nor the pod's note says how much the container has.
      */
     private static long cpu(Member member, Situation situation) {
-        long all = limits(member, situation).map(PodView.Limits::cpuMillis).orElse(1000L);
+        long all = limits(member, situation)
+                .map(PodView.Limits::cpuMillis)
+                .filter(millis -> millis > 0)
+                .orElse(1000L);
         long taken = member.answer().orElseThrow().load().commandsPerSecond() / COMMANDS_A_MILLI_CPU;
         return Math.max(all - taken, (all + 1) / 2);
     }

@@ -22,14 +22,12 @@ public final class MemoryFit {
      * key.
      */
     public static Optional<String> lack(Situation situation) {
-        if (evicts(situation.spec())) {
-            return Optional.empty();
-        }
+
         long room = ServerConfig.maxmemory(situation.spec());
         for (Member member : situation.members().values()) {
             if (member.ownsSlots() && situation.shardOf(member).wanted()) {
                 MemoryUse memory = member.answer().orElseThrow().memory();
-                if (outgrows(memory, room)) {
+                if (outgrows(memory, room) && !willEvict(member, situation.spec())) {
                     return Optional.of(
                             member.name() + " holds " + mebibytes(memory.usedBytes())
                                     + ", and new nodes would have room for " + mebibytes(room)
@@ -47,6 +45,14 @@ public final class MemoryFit {
     private static boolean outgrows(MemoryUse memory, long room) {
         boolean smaller = memory.maxBytes() == 0 || room < memory.maxBytes();
         return smaller && memory.usedBytes() > room;
+    }
+
+    /** The operator lowers a limit that a server has. It gives none to a server without one, unless the user sets it. */
+    private static boolean willEvict(Member member, ClusterSpec spec) {
+        return evicts(spec)
+                && (spec.server().directives().containsKey("maxmemory")
+                        || (member.answer().orElseThrow().memory().maxBytes() > 0
+                                && CopyRoom.limit(member).isPresent()));
     }
 
     static String mebibytes(long bytes) {

@@ -74,7 +74,9 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
     private static Kill seen(PodView pod, ObservedCluster cluster) {
         Optional<MemoryUse> use = Optional.ofNullable(cluster.ledger().memory().get(pod.name()));
         String facts = Stream.of(
-                        ServerConfig.limits(pod).map(limits -> "limit " + MemoryFit.mebibytes(limits.memoryBytes())),
+                        ServerConfig.limits(pod)
+                                .filter(limits -> limits.memoryBytes() > 0)
+                                .map(limits -> "limit " + MemoryFit.mebibytes(limits.memoryBytes())),
                         use.map(last -> "data " + MemoryFit.mebibytes(last.usedBytes()) + " when last seen"),
                         use.filter(last -> last.maxBytes() > 0)
                                 .map(last -> "maxmemory " + MemoryFit.mebibytes(last.maxBytes())))

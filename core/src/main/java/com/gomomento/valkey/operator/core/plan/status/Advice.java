@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -30,6 +31,13 @@ public final class Advice {
                 .flatMap(Member::version)
                 .flatMap(runs -> LastWords.wrongVersion(runs, server.version()))
                 .ifPresent(sentences::add);
+        if (!server.resources().limitsMemory()) {
+            sentences.add(
+                    "resources.memory is not set, so a machine that runs out of memory evicts these pods first, with their data");
+        }
+        if (ServerConfig.maxmemory(situation.spec()) == Long.MAX_VALUE) {
+            sentences.add("without maxmemory, no key is evicted and autoscaling rests");
+        }
         if (Syntax.isUntested(server.version())) {
             sentences.add(
                     "Valkey " + server.version().release() + " is newer than this operator and is untested with it");

@@ -314,6 +314,110 @@ spec:
                             format: int64
                             description: >-
                               How many seconds a NoExecute taint is tolerated. If it is not set, there is no limit. Example: 300
+                    affinity:
+                      type: object
+                      description: As in the spec of a pod, on top of what the operator asks for. A change replaces the pods.
+                      properties:
+                        nodeAffinity:
+                          type: object
+                          description: Machines to run on.
+                          properties:
+                            requiredDuringSchedulingIgnoredDuringExecution:
+                              type: object
+                              description: What a machine must meet.
+                              properties:
+                                nodeSelectorTerms:
+                                  type: array
+                                  description: Up to 16 terms, of which one is enough.
+                                  maxItems: 16
+                                  items: &nodeTerm
+                                    type: object
+                                    description: Selects machines.
+                                    required: [matchExpressions]
+                                    properties:
+                                      matchExpressions: &expressions
+                                        type: array
+                                        description: Up to 16 requirements on labels, which must all hold.
+                                        maxItems: 16
+                                        items:
+                                          type: object
+                                          required: [key, operator]
+                                          x-kubernetes-validations:
+                                            - rule: (self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)
+                                              message: the operators In and NotIn must have values, and the others must have none
+                                          properties:
+                                            key: &labelName
+                                              type: string
+                                              description: Name of a label, such as kubernetes.io/hostname.
+                                              pattern: '^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'
+                                            operator:
+                                              type: string
+                                              description: How the label is compared.
+                                              enum: [In, NotIn, Exists, DoesNotExist]
+                                            values:
+                                              type: array
+                                              description: Up to 256 values of the label.
+                                              maxItems: 256
+                                              items: &labelValue
+                                                type: string
+                                                pattern: '^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$'
+                            preferredDuringSchedulingIgnoredDuringExecution:
+                              type: array
+                              description: Up to 16 terms that a machine should meet.
+                              maxItems: 16
+                              items:
+                                type: object
+                                required: [weight, preference]
+                                properties:
+                                  weight: &weight {type: integer, description: From 1 to 100., minimum: 1, maximum: 100}
+                                  preference: *nodeTerm
+                        podAffinity: &podAffinity
+                          type: object
+                          description: Pods of this namespace to run beside (podAffinity), or away from (podAntiAffinity).
+                          properties:
+                            requiredDuringSchedulingIgnoredDuringExecution:
+                              type: array
+                              description: Up to 16 terms, which must all hold.
+                              maxItems: 16
+                              items: &podTerm
+                                type: object
+                                description: Selects pods. Machines with the same value of topologyKey count as one place.
+                                required: [topologyKey, labelSelector]
+                                properties:
+                                  topologyKey: *labelName
+                                  labelSelector:
+                                    type: object
+                                    description: The labels of these pods.
+                                    properties:
+                                      matchExpressions: *expressions
+                                      matchLabels:
+                                        type: object
+                                        description: Up to 16 labels with their values.
+                                        maxProperties: 16
+                                        additionalProperties: *labelValue
+                            preferredDuringSchedulingIgnoredDuringExecution:
+                              type: array
+                              description: Up to 16 terms that should hold.
+                              maxItems: 16
+                              items:
+                                type: object
+                                required: [weight, podAffinityTerm]
+                                properties:
+                                  weight: *weight
+                                  podAffinityTerm: *podTerm
+                        podAntiAffinity: *podAffinity
+                livenessProbe:
+                  type: object
+                  description: >-
+                    Only for rules that demand one: the kubelet connects to new pods every 10 s. A server that it ends loses its data.
+                  properties:
+                    failureThreshold:
+                      type: integer
+                      description: >-
+                        Failed connections in a row that end the server, from 30 to 1000000. Default: 360. Example: 8640
+                      minimum: 30
+                      maximum: 1000000
+                      default: 360
                 podAnnotations:
                   type: object
                   description: >-

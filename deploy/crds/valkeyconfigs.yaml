@@ -73,6 +73,45 @@ spec:
                           messageExpression: >-
                             'memory is \'' + string(self) + '\', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi'
                           message: memory must be a quantity of 16Mi or more, such as 512Mi or 4Gi
+                exporter:
+                  type: object
+                  description: Runs a redis_exporter in each pod, on the port 9121 named metrics. A change replaces the pods.
+                  required: [image]
+                  x-kubernetes-validations:
+                    - rule: has(self.username) == has(self.passwordSecretRef)
+                      message: username and passwordSecretRef must be set together
+                  properties:
+                    image:
+                      type: string
+                      description: The image with its tag or digest, such as example.com/redis_exporter:v1.
+                      pattern: '^[A-Za-z0-9._:/@-]{1,512}$'
+                    username:
+                      type: string
+                      description: A user of acl as whom the exporter logs in, such as metrics.
+                      pattern: '^[!-~]{1,128}$'
+                    passwordSecretRef:
+                      type: object
+                      description: The password of that user. It is read when the exporter starts.
+                      required: [name]
+                      properties:
+                        name:
+                          type: string
+                          description: A Secret in the namespace of each cluster, such as metrics-login.
+                          pattern: '^[a-z0-9.-]{1,253}$'
+                        key:
+                          type: string
+                          description: Its key, such as password, which applies if it is not set.
+                          pattern: '^[A-Za-z0-9._-]{1,253}$'
+                    resources:
+                      type: object
+                      description: What the exporter gets, both as request and as limit.
+                      properties:
+                        cpu:
+                          description: Cores; 100m if it is not set.
+                          x-kubernetes-preserve-unknown-fields: true
+                        memory:
+                          description: Bytes; 64Mi if it is not set.
+                          x-kubernetes-int-or-string: true
                 valkey:
                   type: object
                   description: >-

@@ -24,7 +24,7 @@ prepare_parts() {
     wait "$beside" || exit 1 # it has said why
     ensure_pause_image
     mapfile -t ARCHIVES < <(server_archives)
-    ARCHIVES+=("$(pause_folder)/image.tar")
+    ARCHIVES+=("$(pause_folder)/image.tar" "$(exporter_folder)/image.tar")
     OPERATOR_ARCHIVE=$folder/image.tar
     [ "$1" = bare ] || ARCHIVES+=("$OPERATOR_ARCHIVE")
 }
@@ -32,6 +32,7 @@ prepare_parts() {
 # prepare_images FOLDER: FOLDER being the operator's, or empty for none.
 prepare_images() {
     ensure_server_images
+    with_lock "$CACHE/images.lock" 600 make_exporter_image "$(exporter_folder)"
     [ -z "$1" ] || ensure_operator_image "$1"
 }
 

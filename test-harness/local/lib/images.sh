@@ -127,3 +127,18 @@ make_pause_image() {
     chmod 755 "$work"
     mv "$work" "$folder"
 }
+
+exporter_folder() {
+    image_folder exporter "$(declare -f make_exporter_image)"
+}
+
+# make_exporter_image FOLDER: Debian's redis_exporter, for a ValkeyConfig's exporter.
+make_exporter_image() {
+    local folder=$1 work
+    [ ! -e "$folder/image.tar" ] || return 0
+    work=$(new_image_folder)
+    unpack_debian sid "$work/root" prometheus-redis-exporter libc6
+    make_archive "$work" --name docker.io/local/redis-exporter:1 --layer "$work/root" --entrypoint /usr/bin/prometheus-redis-exporter
+    rm -rf "$folder" "$work/root"
+    mv "$work" "$folder"
+}

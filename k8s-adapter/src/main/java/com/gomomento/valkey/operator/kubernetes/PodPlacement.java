@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import java.util.ArrayList;
@@ -15,6 +17,8 @@ final class PodPlacement {
 
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String HOST = "kubernetes.io/hostname";
+    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
     /** A copy of the same data counts as much against a machine as twenty other members of the cluster. */
     private static final int SHARD_WEIGHT = 100;
@@ -28,9 +32,56 @@ final class PodPlacement {
 
     /** Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on machines without a zone label. */
     static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
+        Placement placement = member.spec().placement();
+        SortedMap<String, String> primaries = Markers.selector(key);
+        primaries.put(Markers.ROLE, "primary");
+        Map<String, Map<String, Object>> affinity = new TreeMap<>();
+        for (AffinityTerm.Kind kind : AffinityTerm.Kind.values()) {
+            List<Map<String, Object>> required = new ArrayList<>();
+            List<Map<String, Object>> preferred = new ArrayList<>();
+            placement.affinity().stream()
+                    .filter(term -> term.kind() == kind)
+                    .forEach(term ->
+                            (term.weight() == AffinityTerm.REQUIRED ? required : preferred).add(term(term, member)));
+            if (kind == AffinityTerm.Kind.POD_ANTI) {
+                preferred.add(apart(SHARD_WEIGHT, counted(Markers.labels(key, member.shard()), member)));
+                preferred.add(apart(PRIMARY_WEIGHT, counted(primaries, member)));
+                preferred.add(apart(CLUSTER_WEIGHT, counted(Markers.selector(key), member)));
+            }
+            Map<String, Object> terms = new TreeMap<>(Map.of(REQUIRED, required, PREFERRED, preferred));
+            if (kind == AffinityTerm.Kind.NODE) {
+                terms.put(
+                        REQUIRED,
+                        Map.of(
+                                "nodeSelectorTerms",
+                                required.isEmpty() ? List.of(machines(List.of(), member)) : required));
+            }
+            terms.values().removeIf(List.of()::equals);
+            affinity.put(kind.field(), terms);
+        }
+        affinity.values().removeIf(Map::isEmpty);
+        return Map.copyOf(affinity);
+    }
+
+    private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
+        List<Map<String, Object>> expressions = term.requirements().stream()
+                .map(wanted -> Map.<String, Object>of(
+                        "key", wanted.key(), "operator", wanted.operator(), "values", wanted.values()))
+                .toList();
+        Map<String, Object> selector = Map.of("matchExpressions", expressions);
+        boolean required = term.weight() == AffinityTerm.REQUIRED;
+        if (term.kind() == AffinityTerm.Kind.NODE) {
+            return required ? machines(expressions, member) : Map.of("weight", term.weight(), "preference", selector);
+        }
+        Map<String, Object> pods = Map.of("topologyKey", term.topologyKey(), "labelSelector", selector);
+        return required ? pods : Map.of("weight", term.weight(), "podAffinityTerm", pods);
+    }
+
+    /** A machine has to meet only one required term, so each of the user's gets the operator's requirements, too. */
+    private static Map<String, Object> machines(List<Map<String, Object>> ofUser, CreateMember member) {
         SortedMap<String, Object> term = new TreeMap<>();
         List<String> zones = member.spec().placement().zones();
-        List<Map<String, Object>> labels = new ArrayList<>();
+        List<Map<String, Object>> labels = new ArrayList<>(ofUser);
         if (!zones.isEmpty()) {
             labels.add(Map.of("key", ZONE, "operator", "In", "values", zones));
         }
@@ -45,22 +96,7 @@ final class PodPlacement {
                                     Map.of("key", "metadata.name", "operator", "NotIn", "values", List.of(machine)))
                             .toList());
         }
-        SortedMap<String, String> primaries = Markers.selector(key);
-        primaries.put(Markers.ROLE, "primary");
-        SortedMap<String, Object> affinity = new TreeMap<>();
-
-        affinity.put(
-                "nodeAffinity",
-                Map.of("requiredDuringSchedulingIgnoredDuringExecution", Map.of("nodeSelectorTerms", List.of(term))));
-        affinity.put(
-                "podAntiAffinity",
-                Map.of(
-                        "preferredDuringSchedulingIgnoredDuringExecution",
-                        List.of(
-                                apart(SHARD_WEIGHT, counted(Markers.labels(key, member.shard()), member)),
-                                apart(PRIMARY_WEIGHT, counted(primaries, member)),
-                                apart(CLUSTER_WEIGHT, counted(Markers.selector(key), member)))));
-        return affinity;
+        return term;
     }
 
     private static Map<String, Object> apart(int weight, Map<String, Object> selector) {
@@ -69,7 +105,7 @@ final class PodPlacement {
 
     /** The zones that a pod's spec requires, read back from its node affinity. */
     static List<String> zones(KubeObject spec) {
-        KubeObject affinity = spec.at("affinity", "nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution");
+        KubeObject affinity = spec.at("affinity", "nodeAffinity", REQUIRED);
         return affinity.objects("nodeSelectorTerms").stream()
                 .flatMap(term -> term.objects("matchExpressions").stream())
                 .filter(expression -> expression.text("key").equals(Optional.of(ZONE)))

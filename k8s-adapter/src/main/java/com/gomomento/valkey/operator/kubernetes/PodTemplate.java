@@ -56,6 +56,8 @@ final class PodTemplate {
             Optional.of("NoSchedule"),
             OptionalLong.empty());
 
+    static final Map<String, Object> TLS_MOUNT = Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true);
+
     private static final String ISTIO = "sidecar.istio.io/inject";
     private static final int READABLE_BY_GROUP = 0440;
 
@@ -70,6 +72,11 @@ final class PodTemplate {
         ClusterKey key = owner.key();
         PodOptions options = owner.podOptions();
         Map<String, Object> spec = spec(key, member);
+        spec.put("containers", List.of(container(member, options)));
+        member.spec()
+                .server()
+                .exporter()
+                .ifPresent(exporter -> spec.put("initContainers", List.of(ExporterContainer.of(exporter, member))));
         spec.put("securityContext", podSecurity(fixedIds));
         options.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
         if (!options.imagePullSecrets().isEmpty()) {
@@ -107,7 +114,6 @@ final class PodTemplate {
         spec.put("automountServiceAccountToken", false);
         spec.put("enableServiceLinks", false);
 
-        spec.put("containers", List.of(container(member)));
         spec.put(
                 "volumes",
                 withTls(
@@ -135,7 +141,7 @@ final class PodTemplate {
         return spec;
     }
 
-    private static Map<String, Object> container(CreateMember member) {
+    private static Map<String, Object> container(CreateMember member, PodOptions options) {
         SortedMap<String, Object> container = new TreeMap<>();
         container.put("name", CONTAINER);
         container.put("image", member.spec().server().image());
@@ -159,6 +165,16 @@ final class PodTemplate {
         // A server with TLS logs a warning for each client that leaves without a handshake, but not on its bus.
         int probed = member.spec().endpoint().tls().isPresent() ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT;
         container.put("readinessProbe", Map.of("tcpSocket", Map.of("port", probed), "periodSeconds", 1));
+        options.livenessFailures()
+                .ifPresent(failures -> container.put(
+                        "livenessProbe",
+                        Map.of(
+                                "tcpSocket",
+                                Map.of("port", probed),
+                                "periodSeconds",
+                                10,
+                                "failureThreshold",
+                                failures)));
         // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
         container.put("securityContext", containerSecurity());
@@ -177,7 +193,7 @@ final class PodTemplate {
                                         "readOnly",
                                         true),
                                 Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true)),
-                        Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true)));
+                        TLS_MOUNT));
         return container;
     }
 
@@ -217,7 +233,7 @@ final class PodTemplate {
         return security;
     }
 
-    private static Map<String, Object> containerSecurity() {
+    static Map<String, Object> containerSecurity() {
         return Map.of(
                 "allowPrivilegeEscalation", false,
                 "readOnlyRootFilesystem", true,

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,7 @@ public record Catalog(
      * @param memory Kubernetes quantity, such as {@code 1Gi}
      * @param directives {@code spec.valkey}, values as text
      * @param acl users of every cluster with this configuration; if absent, the users of the base apply
+     * @param exporter if absent, that of the base applies
      */
     public record Config(
             Optional<String> baseRef,
@@ -102,12 +104,24 @@ public record Catalog(
             Optional<String> cpu,
             Optional<String> memory,
             SortedMap<String, String> directives,
-            Optional<List<UserDeclaration>> acl) {
+            Optional<List<UserDeclaration>> acl,
+            Optional<Exporter> exporter) {
 
         /** Copies directives and users. */
         public Config {
             directives = Check.sortedCopy(directives);
             acl = acl.map(List::copyOf);
+        }
+
+        /** Creates a configuration that inherits the exporter of its base. */
+        public Config(
+                Optional<String> baseRef,
+                Optional<String> imageRef,
+                Optional<String> cpu,
+                Optional<String> memory,
+                SortedMap<String, String> directives,
+                Optional<List<UserDeclaration>> acl) {
+            this(baseRef, imageRef, cpu, memory, directives, acl, Optional.empty());
         }
 
         /** Creates a configuration that inherits the users of its base. */

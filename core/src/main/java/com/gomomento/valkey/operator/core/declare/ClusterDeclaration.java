@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -254,5 +255,11 @@ public record ClusterDeclaration(
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns {@code spec.placement}, with this spread over zones unless it has its own. */
+    public Placement placement(ZoneSpread defaultZoneSpread) {
+        return new Placement(
+                zones, zoneSpread.orElse(defaultZoneSpread), nodeSelector, tolerations, podOptions.affinity());
     }
 }

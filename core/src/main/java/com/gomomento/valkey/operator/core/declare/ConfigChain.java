@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.Function;
  * @param memory the nearest value
  * @param directives merged, by {@link Directive#nameOf}
  * @param acl the nearest list of users; lists are not merged, so that a ValkeyConfig can drop users of its base
+ * @param exporter the nearest one, as a whole
  */
 record ConfigChain(
         List<String> names,
@@ -28,7 +30,8 @@ record ConfigChain(
         Optional<Sourced<String>> cpu,
         Optional<Sourced<String>> memory,
         SortedMap<String, Sourced<String>> directives,
-        Optional<Sourced<List<UserDeclaration>>> acl) {
+        Optional<Sourced<List<UserDeclaration>>> acl,
+        Optional<Sourced<Exporter>> exporter) {
 
     ConfigChain {
         names = List.copyOf(names);
@@ -92,7 +95,8 @@ record ConfigChain(
                 nearest(chain, Catalog.Config::cpu),
                 nearest(chain, Catalog.Config::memory),
                 directives,
-                nearest(chain, Catalog.Config::acl));
+                nearest(chain, Catalog.Config::acl),
+                nearest(chain, Catalog.Config::exporter));
     }
 
     private static SortedMap<String, Sourced<String>> ownDirectives(

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
-import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -95,18 +94,14 @@ public final class SpecResolver {
         if (!problems.isEmpty() || server.isEmpty()) {
             return new Resolution.Unusable(problems.sentence());
         }
-        Placement placement = new Placement(
-                declaration.zones(),
-                declaration.zoneSpread().orElse(defaultZoneSpread),
-                declaration.nodeSelector(),
-                declaration.tolerations());
+
         return new Resolution.Resolved(new ClusterSpec(
                 declaration.key(),
                 declaration.generation(),
                 declaration.shards(),
                 declaration.replicasPerShard(),
                 server.get(),
-                placement,
+                declaration.placement(defaultZoneSpread),
                 users.resolved(),
                 podAnnotations(),
                 declaration.endpoint(declaration
@@ -156,6 +151,10 @@ public final class SpecResolver {
         Optional<Catalog.Image> image = image(chain);
         Optional<ServerVersion> version = image.flatMap(found -> version(chain, found));
         Optional<Resources> resources = resources(chain);
+        chain.exporter().ifPresent(exporter -> {
+            isCpu("exporter.resources", new Sourced<>(exporter.value().cpu(), exporter.config()));
+            memoryBytes("exporter.resources", new Sourced<>(exporter.value().memory(), exporter.config()));
+        });
         SortedMap<String, String> directives = directives(chain);
         resources.filter(Resources::limitsMemory).ifPresent(given -> checkMaxmemory(chain, given));
         if (image.isEmpty() || version.isEmpty() || resources.isEmpty()) {
@@ -168,7 +167,8 @@ public final class SpecResolver {
                 directives,
                 chain.directives().keySet().stream()
                         .filter(OwnedDirectives.IGNORED::contains)
-                        .toList()));
+                        .toList(),
+                chain.exporter().map(Sourced::value)));
     }
 
     private Optional<Catalog.Image> image(ConfigChain chain) {
@@ -217,9 +217,9 @@ public final class SpecResolver {
     }
 
     private Optional<Resources> resources(ConfigChain chain) {
-        boolean cpuIsUsable = chain.cpu().map(this::isCpu).orElse(true);
+        boolean cpuIsUsable = chain.cpu().map(cpu -> isCpu("resources", cpu)).orElse(true);
         return chain.memory()
-                .map(this::memoryBytes)
+                .map(memory -> memoryBytes("resources", memory))
                 .orElse(Optional.of(0L))
                 .filter(_ -> cpuIsUsable)
                 .map(bytes -> new Resources(
@@ -228,21 +228,21 @@ public final class SpecResolver {
                         bytes));
     }
 
-    private boolean isCpu(Sourced<String> cpu) {
+    private boolean isCpu(String field, Sourced<String> cpu) {
         boolean usable = Quantity.parse(cpu.value())
                 .filter(amount -> amount.compareTo(LEAST_CPU) >= 0 && amount.compareTo(MOST_CPU) <= 0)
                 .isPresent();
         if (!usable) {
-            problems.add("resources.cpu of " + cpu.where() + " is '" + cpu.value()
+            problems.add(field + ".cpu of " + cpu.where() + " is '" + cpu.value()
                     + "', allowed is a quantity from 1m to 4096, such as 500m or 2");
         }
         return usable;
     }
 
-    private Optional<Long> memoryBytes(Sourced<String> memory) {
+    private Optional<Long> memoryBytes(String field, Sourced<String> memory) {
         Optional<Long> bytes = Quantity.parseBytes(memory.value()).filter(amount -> amount >= LEAST_MEMORY_BYTES);
         if (bytes.isEmpty()) {
-            problems.add("resources.memory of " + memory.where() + " is '" + memory.value()
+            problems.add(field + ".memory of " + memory.where() + " is '" + memory.value()
                     + (isHuge(memory.value())
                             ? "', allowed is up to 7Ei"
                             : "', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi"));

@@ -50,7 +50,8 @@ public record ClusterSpec(
 
     /** Returns a copy with other directives. */
     public ClusterSpec withDirectives(SortedMap<String, String> directives) {
-        return withServer(new ServerSpec(server.image(), server.version(), server.resources(), directives));
+        return withServer(new ServerSpec(server.image(), server.version(), server.resources(), directives)
+                .withExporter(server.exporter()));
     }
 
     /** Returns a copy with another server. */

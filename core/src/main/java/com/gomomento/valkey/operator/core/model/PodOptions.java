@@ -6,14 +6,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the rules of a company may ask of every pod. A change replaces no pod that runs.
+ * What the rules of a company may ask of every pod. Only a change of the affinity replaces pods that run.
  *
  * @param labels {@code spec.podLabels}
  * @param priorityClassName {@code spec.priorityClassName}
  * @param imagePullSecrets the names in {@code spec.imagePullSecrets}
+ * @param affinity {@code spec.placement.affinity}
+ * @param livenessFailures {@code spec.livenessProbe.failureThreshold}; empty for no such probe
  */
 public record PodOptions(
-        SortedMap<String, String> labels, Optional<String> priorityClassName, List<String> imagePullSecrets) {
+        SortedMap<String, String> labels,
+        Optional<String> priorityClassName,
+        List<String> imagePullSecrets,
+        List<AffinityTerm> affinity,
+        Optional<Integer> livenessFailures) {
 
     /** Asks for nothing. */
     public static final PodOptions NONE = new PodOptions(new TreeMap<>(), Optional.empty(), List.of());
@@ -22,5 +28,12 @@ public record PodOptions(
     public PodOptions {
         labels = Check.sortedCopy(labels);
         imagePullSecrets = List.copyOf(imagePullSecrets);
+        affinity = List.copyOf(affinity);
+    }
+
+    /** Creates options without affinity and liveness probe. */
+    public PodOptions(
+            SortedMap<String, String> labels, Optional<String> priorityClassName, List<String> imagePullSecrets) {
+        this(labels, priorityClassName, imagePullSecrets, List.of(), Optional.empty());
     }
 }

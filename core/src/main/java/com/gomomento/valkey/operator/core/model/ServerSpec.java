@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -11,13 +12,15 @@ import java.util.SortedMap;
  * @param resources CPU and memory of each member
  * @param directives directives of the ValkeyConfig and its bases, merged; contains none that only the operator may set
  * @param ignored names of the user's directives that the operator overrides
+ * @param exporter runs beside each server
  */
 public record ServerSpec(
         String image,
         ServerVersion version,
         Resources resources,
         SortedMap<String, String> directives,
-        List<String> ignored) {
+        List<String> ignored,
+        Optional<Exporter> exporter) {
 
     /** Copies the directives. */
     public ServerSpec {
@@ -25,8 +28,23 @@ public record ServerSpec(
         directives = Check.sortedCopy(directives);
     }
 
+    /** Creates a server without an exporter. */
+    public ServerSpec(
+            String image,
+            ServerVersion version,
+            Resources resources,
+            SortedMap<String, String> directives,
+            List<String> ignored) {
+        this(image, version, resources, directives, ignored, Optional.empty());
+    }
+
     /** Creates a server of which no directive is ignored. */
     public ServerSpec(String image, ServerVersion version, Resources resources, SortedMap<String, String> directives) {
         this(image, version, resources, directives, List.of());
+    }
+
+    /** Returns a copy with another exporter. */
+    public ServerSpec withExporter(Optional<Exporter> other) {
+        return new ServerSpec(image, version, resources, directives, ignored, other);
     }
 }

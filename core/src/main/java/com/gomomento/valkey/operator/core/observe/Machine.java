@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import java.util.List;
@@ -30,7 +31,12 @@ public record Machine(Map<String, String> labels, List<Taint> taints) {
 
     /** True if the labels are those that a placement asks for. */
     public boolean matches(Placement placement) {
+        List<AffinityTerm> terms = placement.requiredOfMachines();
         return labels.entrySet().containsAll(placement.nodeSelector().entrySet())
+                && (terms.isEmpty()
+                        || terms.stream()
+                                .anyMatch(term ->
+                                        term.requirements().stream().allMatch(wanted -> wanted.isMetBy(labels))))
                 && (placement.zones().isEmpty()
                         || placement.zones().contains(labels.getOrDefault("topology.kubernetes.io/zone", "")));
     }

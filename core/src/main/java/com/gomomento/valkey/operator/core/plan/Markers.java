@@ -43,6 +43,9 @@ public final class Markers {
     /** Annotation: where the pod was allowed to run, a line for each condition. Missing if the pod may run anywhere. */
     public static final String PLACEMENT = PREFIX + "placement";
 
+    /** Annotation: the exporter that the pod was made with. */
+    public static final String EXPORTER = PREFIX + "exporter";
+
     /** Annotation: the user's directives that the pod's server runs with, a line each. */
     public static final String DIRECTIVES = PREFIX + "directives";
 

@@ -9,10 +9,11 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
+import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,13 +65,6 @@ public final class ServerConfig {
 
     /** The share of the memory for data in pods that don't note one. */
     private static final int EARLIER_DATA_PERCENT = 75;
-
-    /**
-     * Taints that pods tolerate although no user asked for it. The API server adds tolerations of the first two, with a time of
-     * its own, and the operator one of the third. So no pod is replaced because of them.
-     */
-    private static final Set<String> ALWAYS_TOLERATED =
-            Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable", "kubernetes.io/arch");
 
     /**
      * How far a replica may be behind when it takes over. Clients wait until it has received the rest, which a link carries in a
@@ -233,7 +226,7 @@ public final class ServerConfig {
         return Directives.of(spec.server().directives()).text();
     }
 
-    /** Returns the annotations by which a pod notes its resources and where it may run. */
+    /** Returns the annotations by which a pod notes its resources, its exporter and where it may run. */
     public static SortedMap<String, String> madeWith(ClusterSpec spec) {
         SortedMap<String, String> annotations = new TreeMap<>(Map.of(Markers.RESOURCES, resources(spec)));
         int dataPercent = spec.server().resources().dataPercent();
@@ -244,6 +237,7 @@ public final class ServerConfig {
         if (!placement.isEmpty()) {
             annotations.put(Markers.PLACEMENT, placement);
         }
+        spec.server().exporter().ifPresent(exporter -> annotations.put(Markers.EXPORTER, ExporterNote.text(exporter)));
         return annotations;
     }
 
@@ -315,7 +309,12 @@ public final class ServerConfig {
      */
     public static Fingerprint template(ClusterSpec spec) {
         Resources resources = spec.server().resources();
-        return template(spec.server().image(), resources.cpu(), resources.memory(), spec.placement());
+        return TemplateNote.of(
+                spec.server().image(),
+                resources.cpu(),
+                resources.memory(),
+                spec.placement(),
+                spec.server().exporter());
     }
 
     /**
@@ -323,20 +322,7 @@ public final class ServerConfig {
      * gives the same fingerprint.
      */
     public static Fingerprint template(String image, String cpu, String memory, Placement placement) {
-        return Fingerprint.of(
-                image,
-                amount(cpu),
-                amount(memory),
-                new TreeSet<>(placement.zones()).toString(),
-                placement.nodeSelector().toString(),
-                placement.tolerations().stream()
-                        .filter(toleration -> !toleration
-                                .key()
-                                .filter(ALWAYS_TOLERATED::contains)
-                                .isPresent())
-                        .map(ServerConfig::inFull)
-                        .collect(Collectors.toCollection(TreeSet::new))
-                        .toString());
+        return TemplateNote.of(image, cpu, memory, placement, Optional.empty());
     }
 
     /**
@@ -355,11 +341,6 @@ public final class ServerConfig {
                 spec.placement().zoneSpread().name(),
                 spec.podAnnotations()
                         + spec.endpoint().tlsSecret().map(Fingerprint::hex).orElse(""));
-    }
-
-    private static String inFull(Toleration toleration) {
-        return toleration.operator().orElse("Equal") + " " + toleration.key() + toleration.value() + toleration.effect()
-                + toleration.tolerationSeconds();
     }
 
     /**
@@ -389,11 +370,5 @@ public final class ServerConfig {
     private static long number(ClusterSpec spec, String directive, long unset) {
         String value = spec.server().directives().getOrDefault(directive, DEFAULTS.getOrDefault(directive, ""));
         return value.matches("\\d{1,9}") ? Long.parseLong(value) : unset;
-    }
-
-    private static String amount(String quantity) {
-        return Quantity.parse(quantity)
-                .map(amount -> amount.stripTrailingZeros().toPlainString())
-                .orElse(quantity);
     }
 }

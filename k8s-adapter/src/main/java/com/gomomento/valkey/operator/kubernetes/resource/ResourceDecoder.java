@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -128,12 +127,7 @@ public final class ResourceDecoder {
                 "",
                 Endpoint.PLAIN.dnsDomain(),
                 new TreeMap<>(),
-                new PodOptions(
-                        spec.textMap("podLabels"),
-                        spec.text("priorityClassName"),
-                        spec.objects("imagePullSecrets").stream()
-                                .map(secret -> secret.requiredText("name"))
-                                .toList()));
+                PodFields.options(spec));
     }
 
     /**
@@ -250,7 +244,8 @@ public final class ResourceDecoder {
                 resources.scalar("cpu"),
                 resources.scalar("memory"),
                 spec.scalarMap("valkey"),
-                spec.has("acl") ? Optional.of(readUsers(spec)) : Optional.empty());
+                spec.has("acl") ? Optional.of(readUsers(spec)) : Optional.empty(),
+                PodFields.exporter(spec));
     }
 
     /** Reads a ValkeyImage's spec. A digest wins over a tag, because it names exactly one image. */

@@ -23,7 +23,7 @@ class FieldsTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** Their own fields are explained on docs/user/AUTOSCALING.md, or by Kubernetes. */
-    private static final Set<String> WITHOUT_PARTS = Set.of("autoscaling", "tolerations");
+    private static final Set<String> WITHOUT_PARTS = Set.of("autoscaling", "tolerations", "affinity");
 
     @Test
     void everyFieldIsExplained() throws IOException {

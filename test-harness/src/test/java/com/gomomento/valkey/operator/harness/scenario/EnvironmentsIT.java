@@ -47,6 +47,7 @@ class EnvironmentsIT {
               validations:
                 - {expression: object.spec.securityContext.runAsUser == 1000680000, message: runAsUser must be in the range}
                 - {expression: "'team' in object.metadata.labels", message: every pod needs the label team}
+                - {expression: "has(object.spec.containers[0].livenessProbe)"}
             ---
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicyBinding
@@ -76,6 +77,8 @@ class EnvironmentsIT {
             cluster.patch(Map.of(
                     "podLabels",
                     Map.of("team", "shop"),
+                    "livenessProbe",
+                    Map.of(),
                     "priorityClassName",
                     scenario.namespace(),
                     "imagePullSecrets",

@@ -4,26 +4,29 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out whether a pod was made from a given spec, whatever placement the spec has by now. */
+/** Finds out whether a pod was made from a given spec, whatever placement and exporter the spec has by now. */
 public final class AsMade {
 
     private AsMade() {}
 
     /**
-     * Returns {@code spec} with the placement that the pod was made with. That is the spec's own, or the one that the pod notes.
+     * Returns {@code spec} with the exporter and placement of the pod. The placement is the spec's own, or the one that the pod notes.
      * Empty if the pod was made from something else.
      */
     public static Optional<ClusterSpec> of(PodView pod, ClusterSpec spec) {
+        ClusterSpec made = spec.withServer(
+                spec.server().withExporter(ExporterNote.parse(pod.annotations().getOrDefault(Markers.EXPORTER, ""))));
         return Stream.of(
                         spec.placement(),
                         PlacementNote.parse(
                                 pod.annotations().getOrDefault(Markers.PLACEMENT, ""),
                                 spec.placement().zoneSpread()))
-                .map(spec::withPlacement)
+                .map(made::withPlacement)
                 .filter(same -> pod.template().equals(Optional.of(ServerConfig.template(same))))
                 .findFirst();
     }

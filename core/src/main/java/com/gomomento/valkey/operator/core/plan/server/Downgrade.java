@@ -48,10 +48,11 @@ final class Downgrade {
                 kept.put(
                         member.shard(),
                         new ServerSpec(
-                                image,
-                                runs.get(),
-                                spec.server().resources(),
-                                spec.server().directives()));
+                                        image,
+                                        runs.get(),
+                                        spec.server().resources(),
+                                        spec.server().directives())
+                                .withExporter(spec.server().exporter()));
             }
         }
         return kept;

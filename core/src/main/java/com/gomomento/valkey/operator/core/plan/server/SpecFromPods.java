@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.server;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
-import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -75,11 +74,7 @@ public final class SpecFromPods {
                         ServerVersion.parse(answer.version()),
                         resources.get(),
                         directives.get().values()),
-                new Placement(
-                        declaration.zones(),
-                        declaration.zoneSpread().orElse(ZoneSpread.BEST_EFFORT),
-                        declaration.nodeSelector(),
-                        declaration.tolerations()),
+                declaration.placement(ZoneSpread.BEST_EFFORT),
                 List.of(),
                 podAnnotations,
                 declaration.endpoint(Optional.empty()));

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -88,7 +89,8 @@ public final class Templates {
                 && wanted.resources().limitsBoth()
                 && ServerConfig.resources(pod)
                         .filter(Resources::limitsBoth)
-                        .map(made -> ServerConfig.template(wanted.image(), made.cpu(), made.memory(), spec.placement()))
+                        .map(made -> TemplateNote.of(
+                                wanted.image(), made.cpu(), made.memory(), spec.placement(), wanted.exporter()))
                         .equals(pod.template());
     }
 

@@ -1,0 +1,58 @@
+package com.gomomento.valkey.operator.core.plan.note;
+
+import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.model.Exporter;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.Toleration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The fingerprint in a pod's annotation {@code Markers.TEMPLATE}. A part that is absent adds nothing, so pods of earlier releases keep theirs. */
+public final class TemplateNote {
+    /**
+     * Taints that pods tolerate although no user asked for it. The API server adds tolerations of the first two, with a time of
+     * its own, and the operator one of the third. So no pod is replaced because of them.
+     */
+    private static final Set<String> ALWAYS_TOLERATED =
+            Set.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable", "kubernetes.io/arch");
+
+    private TemplateNote() {}
+
+    /** Returns the fingerprint of what only another pod can change. */
+    public static Fingerprint of(
+            String image, String cpu, String memory, Placement placement, Optional<Exporter> exporter) {
+        List<String> parts = new ArrayList<>(List.of(
+                image,
+                amount(cpu),
+                amount(memory),
+                new TreeSet<>(placement.zones()).toString(),
+                placement.nodeSelector().toString(),
+                placement.tolerations().stream()
+                        .filter(toleration -> !toleration
+                                .key()
+                                .filter(ALWAYS_TOLERATED::contains)
+                                .isPresent())
+                        .map(TemplateNote::inFull)
+                        .collect(Collectors.toCollection(TreeSet::new))
+                        .toString()));
+        placement.affinity().stream().map(PlacementNote::words).sorted().forEach(parts::add);
+        exporter.map(ExporterNote::text).ifPresent(parts::add);
+        return Fingerprint.of(parts.toArray(String[]::new));
+    }
+
+    private static String inFull(Toleration toleration) {
+        return toleration.operator().orElse("Equal") + " " + toleration.key() + toleration.value() + toleration.effect()
+                + toleration.tolerationSeconds();
+    }
+
+    private static String amount(String quantity) {
+        return Quantity.parse(quantity)
+                .map(amount -> amount.stripTrailingZeros().toPlainString())
+                .orElse(quantity);
+    }
+}

@@ -681,6 +681,10 @@ spec:
                       type: string
                       format: date-time
                       description: When the last change began.
+                nextSteps:
+                  type: array
+                  description: What the operator does next or waits for, with the rule that says so. For people; the words may change.
+                  items: {type: string}
                 targetSpec:
                   type: object
                   description: Only v0.6 uses it.

@@ -128,6 +128,10 @@ spec:
                     networkOutBytesPerSecond:
                       type: number
                       description: Bytes sent per second.
+                    lagBytes:
+                      type: integer
+                      format: int64
+                      description: How far a replica is behind its primary.
                     sampledAt:
                       type: string
                       format: date-time

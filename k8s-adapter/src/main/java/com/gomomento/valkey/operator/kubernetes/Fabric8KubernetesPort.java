@@ -257,7 +257,13 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus wanted) {
-        return status.publish(owner, observed, wanted);
+        return publish(owner, observed, wanted, List.of());
+    }
+
+    @Override
+    public ActionResult publish(
+            ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus wanted, List<String> nextSteps) {
+        return status.publish(owner, observed, wanted, nextSteps);
     }
 
     @Override

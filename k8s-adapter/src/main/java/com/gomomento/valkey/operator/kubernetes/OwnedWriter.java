@@ -308,8 +308,9 @@ final class OwnedWriter {
             return result(kind, answer);
         }
         mirror.of(kind).written(reply.body(), System.nanoTime());
-        if (!reply.body().has(withoutGuards(asked))) {
-            if (asked.get("status") instanceof Map<?, ?> status
+        Map<String, Object> needed = needed(asked);
+        if (!reply.body().has(needed)) {
+            if (needed.get("status") instanceof Map<?, ?> status
                     && status.entrySet().stream()
                             .anyMatch(field -> !KubeObject.isAbsentOrEmpty(field.getValue())
                                     && !reply.body().at("status").has(String.valueOf(field.getKey())))) {
@@ -325,13 +326,18 @@ final class OwnedWriter {
     }
 
     /**
-     * Removes the UID and version from {@code body}. They select the object to write and are not a change to check for.
+     * Returns what the object must have after a write. Its UID and version only select it, and next steps are optional.
      */
-    private static Map<String, Object> withoutGuards(Map<String, Object> body) {
+    private static Map<String, Object> needed(Map<String, Object> body) {
         SortedMap<String, Object> metadata = new TreeMap<>(OwnedObjects.metadata(body));
         metadata.keySet().removeAll(Set.of("uid", "resourceVersion"));
         SortedMap<String, Object> wish = new TreeMap<>(body);
         wish.put("metadata", metadata);
+        if (body.get("status") instanceof Map<?, ?> status) {
+            Map<?, ?> fields = new HashMap<>(status);
+            fields.remove(StatusWriter.NEXT_STEPS);
+            wish.put("status", fields);
+        }
         return wish;
     }
 

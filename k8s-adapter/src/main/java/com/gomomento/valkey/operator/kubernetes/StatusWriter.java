@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +33,13 @@ final class StatusWriter {
 
     private static final Duration AFTER_PRUNING = Duration.ofSeconds(15);
 
+    /** The field of the status that is only for people. CRDs that lack it do no harm. */
+    static final String NEXT_STEPS = "nextSteps";
+
+    /** Next steps go with every write. They get one of their own only this long after the last. */
+    private static final Duration NEXT_STEPS_PACE = Duration.ofSeconds(5);
+
+    private final Map<String, Instant> writtenAt = new ConcurrentHashMap<>();
     private final Map<String, Instant> prunedAt = new ConcurrentHashMap<>();
     private final OwnedWriter writer;
     private final Mirror mirror;
@@ -46,13 +54,15 @@ final class StatusWriter {
     /**
      * Writes the status. If old CRDs drop a part of it, it never equals the wanted one. Then the message says so, and the next write waits.
      */
-    ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+    ActionResult publish(
+            ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status, List<String> nextSteps) {
         Instant now = clock.instant();
         prunedAt.values().removeIf(at -> at.plus(AFTER_PRUNING).isBefore(now));
+        writtenAt.values().removeIf(at -> at.plus(NEXT_STEPS_PACE).isBefore(now));
         if (prunedAt.containsKey(owner.uid()) && status.loss().equals(observed.flatMap(ClusterStatus::loss))) {
             return new ActionResult.AlreadyDone();
         }
-        ActionResult result = write(owner, observed, status);
+        ActionResult result = write(owner, observed, status, nextSteps);
         if (result.equals(new ActionResult.Rejected(OwnedWriter.OLD_CRDS))) {
             prunedAt.put(owner.uid(), now);
             String message = OwnedWriter.OLD_CRDS + (status.message().isEmpty() ? "" : "; " + status.message());
@@ -70,7 +80,8 @@ final class StatusWriter {
      * Writes the status if the published one is still {@code observed}. If the API server refuses because the object
      * has changed, reads it again and retries. Usually only the user's spec has changed.
      */
-    private ActionResult write(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+    private ActionResult write(
+            ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status, List<String> nextSteps) {
         ObjectName name = ObjectName.of(owner.key());
         Optional<Cached<Readers.ClusterSeen>> current = known(owner);
         ActionResult last = gone(ResourceKind.CLUSTER, name);
@@ -79,7 +90,14 @@ final class StatusWriter {
                 return gone(ResourceKind.CLUSTER, name);
             }
             Readers.ClusterSeen seen = current.get().value();
-            if (seen.status().equals(Optional.of(status)) && ResourceEncoder.hasSelector(seen.resource())) {
+            boolean stepsAreDue = !writtenAt.containsKey(owner.uid())
+                    && !new KubeObject(seen.resource().content())
+                            .at("status")
+                            .words(NEXT_STEPS)
+                            .equals(nextSteps);
+            if (seen.status().equals(Optional.of(status))
+                    && !stepsAreDue
+                    && ResourceEncoder.hasSelector(seen.resource())) {
                 return new ActionResult.AlreadyDone();
             }
             if (!seen.status().equals(observed)) {
@@ -87,12 +105,15 @@ final class StatusWriter {
                         "the status of ValkeyCluster " + name.name() + " was changed by somebody else");
             }
             String version = current.get().resourceVersion();
+            Map<String, Object> fields = ResourceEncoder.clusterStatus(status, seen.resource(), clock.instant());
+            fields.put(NEXT_STEPS, nextSteps.isEmpty() ? null : nextSteps);
+            writtenAt.put(owner.uid(), clock.instant());
             last = writer.merge(
                     ResourceKind.CLUSTER,
                     name,
                     STATUS,
                     new TreeMap<>(Map.of("uid", owner.uid(), "resourceVersion", version)),
-                    Map.of("status", ResourceEncoder.clusterStatus(status, seen.resource(), clock.instant())));
+                    Map.of("status", fields));
             if (!(last instanceof ActionResult.Rejected)) {
                 return last;
             }

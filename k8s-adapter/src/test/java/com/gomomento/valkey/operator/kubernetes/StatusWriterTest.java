@@ -35,11 +35,12 @@ class StatusWriterTest {
 
     private boolean forbidden;
     private int patches;
+    private Instant now = Instant.parse("2026-11-30T12:00:00Z");
 
     StatusWriterTest() throws IOException {
         server = new FakeApiServer(this::answer);
         api = new ApiServer(server.config(), QUICK);
-        writer = new StatusWriter(new OwnedWriter(api, mirror), mirror, () -> Instant.parse("2026-11-30T12:00:00Z"));
+        writer = new StatusWriter(new OwnedWriter(api, mirror), mirror, () -> now);
         mirrorSees(stored);
     }
 
@@ -110,7 +111,7 @@ class StatusWriterTest {
     }
 
     private ActionResult publish(Optional<ClusterStatus> observed, String message) {
-        return writer.publish(OWNER, observed, status(message));
+        return publish(observed, status(message));
     }
 
     @Test
@@ -177,5 +178,25 @@ class StatusWriterTest {
         forbidden = true;
         assertThat(publish(Optional.empty(), "waits")).isEqualTo(new ActionResult.Rejected("not allowed"));
         assertThat(patches).isEqualTo(1);
+    }
+
+    @Test
+    void nextStepsAloneAreWrittenOnlyNowAndThen() {
+        ClusterStatus same = status("waiting");
+        publish(Optional.empty(), same, "first");
+        publish(Optional.of(same), same, "second");
+        assertThat(stored.at("status").words("nextSteps")).containsExactly("first");
+
+        for (int minute = 0; minute < 3; minute++) {
+            now = now.plusSeconds(60);
+            publish(Optional.of(same), same, "second");
+        }
+
+        assertThat(stored.at("status").words("nextSteps")).containsExactly("second");
+        assertThat(patches).isEqualTo(2);
+    }
+
+    private ActionResult publish(Optional<ClusterStatus> observed, ClusterStatus status, String... nextSteps) {
+        return writer.publish(OWNER, observed, status, List.of(nextSteps));
     }
 }

@@ -50,7 +50,8 @@ final class LoadReader {
                                     - info.orZero("total_net_repl_output_bytes")
                                     - exported),
                     role,
-                    imported + calls(info, "restore-asking")));
+                    imported + calls(info, "restore-asking"),
+                    info.orZero("master_repl_offset")));
         } catch (MalformedReply e) {
             return Optional.empty();
         }

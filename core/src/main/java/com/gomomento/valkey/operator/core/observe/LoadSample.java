@@ -21,6 +21,7 @@ import java.time.Instant;
  * @param networkOutBytes bytes written to clients since the process started
  * @param role a replica counts the keys that were read as its commands, because its own counter includes replication
  * @param imports grows while slots arrive. The other counters mix that work with that of clients.
+ * @param offset how many bytes of replication it has sent or received
  */
 public record LoadSample(
         String runId,
@@ -34,7 +35,8 @@ public record LoadSample(
         long networkInBytes,
         long networkOutBytes,
         Role role,
-        long imports) {
+        long imports,
+        long offset) {
 
     /** Refuses a blank run id and negative numbers. */
     public LoadSample {
@@ -47,6 +49,36 @@ public record LoadSample(
         Check.atLeast("clients", 0, connectedClients);
         Check.atLeast("bytes read", 0, networkInBytes);
         Check.atLeast("bytes written", 0, networkOutBytes);
+    }
+
+    /** Creates a sample without a replication offset. */
+    public LoadSample(
+            String runId,
+            Instant takenAt,
+            long serverTimeMicros,
+            double cpuSeconds,
+            long memoryUsedBytes,
+            long memoryMaxBytes,
+            long commands,
+            long connectedClients,
+            long networkInBytes,
+            long networkOutBytes,
+            Role role,
+            long imports) {
+        this(
+                runId,
+                takenAt,
+                serverTimeMicros,
+                cpuSeconds,
+                memoryUsedBytes,
+                memoryMaxBytes,
+                commands,
+                connectedClients,
+                networkInBytes,
+                networkOutBytes,
+                role,
+                imports,
+                0);
     }
 
     /** Creates the sample of a primary that has never received slots. */

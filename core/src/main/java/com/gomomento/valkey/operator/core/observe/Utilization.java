@@ -19,6 +19,7 @@ import java.util.OptionalDouble;
  * @param networkInBytesPerSecond bytes read per second
  * @param networkOutBytesPerSecond bytes written per second
  * @param sampledAt when the later sample was taken
+ * @param lagBytes how far a replica is behind its primary, 0 or more; empty for a primary, or if the primary gave no sample
  */
 public record Utilization(
         double cpuPercent,
@@ -29,7 +30,31 @@ public record Utilization(
         long connectedClients,
         double networkInBytesPerSecond,
         double networkOutBytesPerSecond,
-        Instant sampledAt) {
+        Instant sampledAt,
+        Optional<Long> lagBytes) {
+    /** Creates the utilization of a member whose lag is not known. */
+    public Utilization(
+            double cpuPercent,
+            OptionalDouble memoryPercent,
+            long memoryUsedBytes,
+            long memoryMaxBytes,
+            double opsPerSecond,
+            long connectedClients,
+            double networkInBytesPerSecond,
+            double networkOutBytesPerSecond,
+            Instant sampledAt) {
+        this(
+                cpuPercent,
+                memoryPercent,
+                memoryUsedBytes,
+                memoryMaxBytes,
+                opsPerSecond,
+                connectedClients,
+                networkInBytesPerSecond,
+                networkOutBytesPerSecond,
+                sampledAt,
+                Optional.empty());
+    }
 
     private static final double MICROS_PER_SECOND = 1_000_000;
 
@@ -67,5 +92,20 @@ public record Utilization(
                 (later.networkInBytes() - earlier.networkInBytes()) / seconds,
                 (later.networkOutBytes() - earlier.networkOutBytes()) / seconds,
                 later.takenAt()));
+    }
+
+    /** Returns a copy with this lag. */
+    public Utilization withLag(Optional<Long> bytes) {
+        return new Utilization(
+                cpuPercent,
+                memoryPercent,
+                memoryUsedBytes,
+                memoryMaxBytes,
+                opsPerSecond,
+                connectedClients,
+                networkInBytesPerSecond,
+                networkOutBytesPerSecond,
+                sampledAt,
+                bytes);
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param reasons everything that is wrong, worst first
  * @param events log entries for the journal
  * @param ledger what to remember
+ * @param nextSteps for people: what the rules ask for or wait for, also while the cluster is paused. Empty if nothing is wrong.
  */
 public record Plan(
         List<Action> actions,
@@ -20,12 +21,25 @@ public record Plan(
         Duration requeueAfter,
         List<Reason> reasons,
         List<Journal.Entry> events,
-        Ledger ledger) {
+        Ledger ledger,
+        List<String> nextSteps) {
 
     /** Copies its lists. */
     public Plan {
         actions = List.copyOf(actions);
         reasons = List.copyOf(reasons);
         events = List.copyOf(events);
+        nextSteps = List.copyOf(nextSteps);
+    }
+
+    /** Creates a plan that does not tell its next steps. */
+    public Plan(
+            List<Action> actions,
+            ClusterStatus status,
+            Duration requeueAfter,
+            List<Reason> reasons,
+            List<Journal.Entry> events,
+            Ledger ledger) {
+        this(actions, status, requeueAfter, reasons, events, ledger, List.of());
     }
 }

@@ -45,6 +45,7 @@ import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.plan.status.Advice;
 import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
+import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
 import com.gomomento.valkey.operator.core.plan.status.StatusWriter;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -240,8 +241,14 @@ public final class Planner {
         Duration again = draft.requeueAfter();
         // While the cluster is paused, nothing that the plan waits for happens by itself.
         boolean idle = declaration.paused() && again.compareTo(PAUSED_POLL) < 0;
-        Plan plan =
-                new Plan(actions, wording.status(), idle ? PAUSED_POLL : again, draft.reasons(), draft.events(), next);
+        Plan plan = new Plan(
+                actions,
+                wording.status(),
+                idle ? PAUSED_POLL : again,
+                draft.reasons(),
+                draft.events(),
+                next,
+                draft.reasons().isEmpty() ? List.of() : NextSteps.of(draft.parts()));
         return new Explanation(plan, draft.parts());
     }
 

@@ -69,6 +69,12 @@ public interface KubernetesPort {
      */
     ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status);
 
+    /** Also writes {@code status.nextSteps}. They are only for people, so an adapter may leave them out, or write them some seconds late. */
+    default ActionResult publish(
+            ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status, List<String> nextSteps) {
+        return publish(owner, observed, status);
+    }
+
     /** Returns the means to adopt clusters of v0.6. */
     default Optional<AdoptionPort> adoption() {
         return Optional.empty();

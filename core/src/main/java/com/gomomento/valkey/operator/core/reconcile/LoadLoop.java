@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.reconcile;
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Utilization;
@@ -16,6 +18,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,16 +76,24 @@ public final class LoadLoop {
                 .flatMap(pod -> Stream.ofNullable(targets.get(pod.name())))
                 .toList());
         SortedMap<NodeName, Utilization> utilization = new TreeMap<>();
+        Map<ShardId, Long> written = new HashMap<>();
+        pods.forEach(pod -> Optional.ofNullable(later.get(pod.name()))
+                .filter(sample -> sample.role() == Role.PRIMARY)
+                .ifPresent(sample -> written.merge(pod.shard(), sample.offset(), Math::max)));
         for (PodView pod : pods) {
             LoadSample first = earlier.get(pod.name());
             LoadSample second = later.get(pod.name());
             if (first != null && second != null && isOneInterval(first, second)) {
+                // The two servers answer some milliseconds apart, so a replica may seem to be ahead.
+                Optional<Long> lag = Optional.ofNullable(written.get(pod.shard()))
+                        .filter(_ -> second.role() == Role.REPLICA)
+                        .map(offset -> Math.max(0, offset - second.offset()));
                 ServerConfig.limits(pod)
 
                         // Without a limit, the measure is the one core that runs the commands.
                         .map(limits -> limits.cpuMillis() > 0 ? limits.cpuMillis() / 1000.0 : 1.0)
                         .flatMap(cpus -> Utilization.between(first, second, cpus))
-                        .ifPresent(found -> utilization.put(pod.name(), found));
+                        .ifPresent(found -> utilization.put(pod.name(), found.withLag(lag)));
             }
         }
         earlier = later;

@@ -184,7 +184,7 @@ public final class ReconcileLoop {
 
     /** Publishes the status. Returns true if it is known to be in force. */
     private boolean publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {
-        ActionResult published = kubernetes.publish(declaration, observed, plan.status());
+        ActionResult published = kubernetes.publish(declaration, observed, plan.status(), plan.nextSteps());
         // Of two operators, only one succeeds in changing the status. So each change is announced once.
         if (published instanceof ActionResult.Applied) {
             TurningPoints.between(observed, plan.status(), plan.reasons())

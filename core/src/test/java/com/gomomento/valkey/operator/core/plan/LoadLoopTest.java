@@ -36,6 +36,8 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     private final Scene scene = Scene.active(3, 1);
     private final LoadLoop loop = new LoadLoop(Scene.KEY, this, this, _ -> {});
     private final Map<NodeName, Instant> sampledAt = new HashMap<>();
+    private final Map<NodeName, Long> offsets = new HashMap<>();
+    private final Map<NodeName, Long> lags = new HashMap<>();
     private final Set<NodeName> mute = new HashSet<>();
     private final List<String> events = new ArrayList<>();
     private Optional<Autoscaling> spec =
@@ -86,6 +88,16 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     }
 
     @Test
+    void aReplicaLagsBehindThePrimaryOfItsOwnShard() {
+        offsets.putAll(Map.of(scene.node(0, 0).name, 900L, scene.node(0, 1).name, 200L, scene.node(1, 1).name, 5L));
+        mute.add(scene.node(2, 0).name);
+
+        rounds(2);
+
+        assertThat(lags).isEqualTo(Map.of(scene.node(0, 1).name, 700L, scene.node(1, 1).name, 0L));
+    }
+
+    @Test
     void aClockThatIsSetBackGivesNoAbsurdRate() {
         rounds(1);
         serversClock = Duration.ofSeconds(-29);
@@ -130,8 +142,22 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
         SortedMap<NodeName, LoadSample> samples = new TreeMap<>();
         long micros = scene.now.plus(serversClock).toEpochMilli() * 1000;
-        targets.forEach(
-                target -> samples.put(target.name(), new LoadSample("run", scene.now, micros, 0, 90, 100, 0, 0, 0, 0)));
+        targets.forEach(target -> samples.put(
+                target.name(),
+                new LoadSample(
+                        "run",
+                        scene.now,
+                        micros,
+                        0,
+                        90,
+                        100,
+                        0,
+                        0,
+                        0,
+                        0,
+                        scene.node(target.name()).line().role(),
+                        0,
+                        offsets.getOrDefault(target.name(), 0L))));
         samples.keySet().removeAll(mute);
         return samples;
     }
@@ -139,6 +165,7 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     @Override
     public ActionResult publish(ClusterKey key, NodeName node, Utilization utilization) {
         sampledAt.put(node, utilization.sampledAt());
+        utilization.lagBytes().ifPresent(bytes -> lags.put(node, bytes));
         return new ActionResult.Applied();
     }
 

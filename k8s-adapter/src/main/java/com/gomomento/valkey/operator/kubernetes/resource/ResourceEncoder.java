@@ -91,6 +91,7 @@ public final class ResourceEncoder {
         json.put("connectedClients", sample.connectedClients());
         json.put("networkInBytesPerSecond", Math.round(sample.networkInBytesPerSecond()));
         json.put("networkOutBytesPerSecond", Math.round(sample.networkOutBytesPerSecond()));
+        putOrNull(json, "lagBytes", sample.lagBytes());
         json.put("sampledAt", time(sample.sampledAt()));
         return Map.of("utilization", json);
     }

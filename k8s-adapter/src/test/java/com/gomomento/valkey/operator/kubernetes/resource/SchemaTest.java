@@ -45,6 +45,7 @@ class SchemaTest {
     private static final List<String> NOT_READ = List.of(
             "status.ready",
             "status.targetSpec",
+            "status.nextSteps",
             "status.selector",
             "status.conditions[0].lastTransitionTime",
             "status.conditions[0].observedGeneration",
@@ -192,6 +193,7 @@ class SchemaTest {
         Map<String, Object> cluster = ResourceEncoder.clusterStatus(
                 STATUS, full(Schema.of(ValkeyKind.CLUSTER)), Instant.parse("2026-11-30T12:00:00Z"));
         cluster.putAll(ResourceEncoder.formed(Instant.EPOCH));
+        cluster.put("nextSteps", List.of("wait"));
         cluster.putAll(ResourceEncoder.scale(Optional.of(new Scale(1, Optional.of(Instant.EPOCH)))));
         Map<String, Object> node = ResourceEncoder.nodeStatus(new NodeRecord.Status(
                 Lifecycle.ACTIVE,

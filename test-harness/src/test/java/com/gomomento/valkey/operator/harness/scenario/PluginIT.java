@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** {@code kubectl valkey}, as kubectl finds it on the path. */
@@ -47,9 +48,17 @@ class PluginIT {
                 .contains("INFO cluster formed, transitioning to Active shards=1");
 
         List<Pod> before = cluster.pods();
+        cluster.patch(Map.of("paused", true));
         kubectl(scenario, "valkey restart shop -n");
+        Patience.until(
+                LIMIT,
+                "the first step of the roll",
+                () -> kubectl(scenario, "get valkeyclusters -n -o json | kubectl valkey explain shop -f -")
+                        .matches("(?s).*it would:.*create pod \\S+ in shard 0 to replace.*"));
+        cluster.patch(Map.of("paused", false));
         before.forEach(pod -> scenario.check(cluster).replaced(pod, LIMIT));
         assertThat(scenario.history().podNames()).hasSize(5);
+        assertThat(kubectl(scenario, "valkey explain shop -n")).doesNotContain("Next");
         assertThat(kubectl(scenario, "valkey cli shop -n -- get greeting")).contains("hello you");
     }
 }

@@ -93,6 +93,18 @@ class UnprovenSpecTest {
         }
 
         @Test
+        void theLossOfAYoungMemberSaysNothingAgainstTheEarlierOne() {
+            scene.node(2, 1).createdAt = scene.now;
+            lose(scene.node(2, 1));
+            scene.planAndRemember();
+            scene.node(2, 1).vanished();
+            scene.now = scene.now.plusSeconds(60);
+
+            assertThat(only(scene.plan(), CreateMember.class).spec().server().image())
+                    .isEqualTo(EARLIER_IMAGE);
+        }
+
+        @Test
         void withoutALossTheWishGoesOnWaiting() {
             Plan plan = scene.planAndRemember();
             assertThat(actions(plan, CreateMember.class)).isEmpty();

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -20,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -54,17 +56,18 @@ public final class UnprovenSpec {
         return wished.ledger()
                 .doubt()
                 .filter(doubt -> doubt.inputs().equals(wished.inputs().fingerprint()))
-                .or(() -> failure(wished)
+                .or(() -> failure(wished, _ -> true)
                         .map(why -> new Ledger.Doubt(wished.inputs().fingerprint(), why, false)));
     }
 
     /**
      * Returns the doubt to remember after a plan. If pods with the old inputs fail, too, going back does not help, and the new
-     * spec is no longer doubted.
+     * spec is no longer doubted. A member that had joined does not count: its loss is what has to be repaired.
      */
     public static Optional<Ledger.Doubt> next(Optional<Ledger.Doubt> doubt, Situation planned) {
-        boolean vain =
-                planned.basis() == Situation.Basis.RUNNING && failure(planned).isPresent();
+        boolean vain = planned.basis() == Situation.Basis.RUNNING
+                && failure(planned, member -> member.record().status().lifecycle() == Lifecycle.JOINING)
+                        .isPresent();
         return doubt.map(known -> vain ? new Ledger.Doubt(known.inputs(), known.why(), true) : known);
     }
 
@@ -100,8 +103,9 @@ public final class UnprovenSpec {
                                 .isPresent());
     }
 
-    private static Optional<String> failure(Situation situation) {
+    private static Optional<String> failure(Situation situation, Predicate<Member> counts) {
         return situation.members().values().stream()
+                .filter(counts)
                 .filter(member ->
                         member.pod().filter(situation.inputs()::isCurrent).isPresent())
                 .flatMap(member -> failure(member, situation).stream())

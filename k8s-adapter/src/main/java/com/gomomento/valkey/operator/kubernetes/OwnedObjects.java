@@ -176,15 +176,19 @@ final class OwnedObjects {
     }
 
     static Map<String, Object> ownerReference(ClusterDeclaration owner) {
+        return ownerReference(ValkeyKind.CLUSTER, owner.key().name(), owner.uid());
+    }
+
+    static Map<String, Object> ownerReference(ValkeyKind kind, String name, String uid) {
         return Map.of(
                 "apiVersion",
                 ValkeyKind.API_VERSION,
                 "kind",
-                ValkeyKind.CLUSTER.kind(),
+                kind.kind(),
                 "name",
-                owner.key().name(),
+                name,
                 "uid",
-                owner.uid(),
+                uid,
                 "controller",
                 true,
                 "blockOwnerDeletion",

@@ -139,14 +139,22 @@ final class AclUsers implements UsersPort {
                 server -> Optional.of(SocketProbe.tellAs(user, server, List.of("ACL", "LOAD"), settings.observe())));
     }
 
+    @Override
+    public SortedMap<NodeName, ActionResult> replicateAs(String user, SecretText password, List<Target> servers) {
+        return tell(servers, _ -> List.of(replicationLogin(user, password)));
+    }
+
+    private static List<String> replicationLogin(String user, SecretText password) {
+        return List.of("CONFIG", "SET", "primaryuser", user, "primaryauth", password.reveal());
+    }
+
     private static List<List<String>> commands(ServerUsers.Changes changes) {
         List<List<String>> commands = new ArrayList<>();
         changes.set().forEach(account -> commands.add(setUser(account)));
         changes.disconnect().forEach(name -> commands.add(List.of("CLIENT", "KILL", "USER", name)));
         changes.delete().forEach(name -> commands.add(List.of("ACL", "DELUSER", name)));
         changes.replication()
-                .ifPresent(password -> commands.add(List.of(
-                        "CONFIG", "SET", "primaryuser", InternalUsers.REPLICATION, "primaryauth", password.reveal())));
+                .ifPresent(password -> commands.add(replicationLogin(InternalUsers.REPLICATION, password)));
         return commands;
     }
 

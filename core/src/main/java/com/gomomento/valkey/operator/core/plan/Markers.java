@@ -67,6 +67,12 @@ public final class Markers {
     /** Annotation: the pod, or the ValkeyCluster, was made by v0.6 and has been adopted. */
     public static final String ADOPTED = PREFIX + "adopted";
 
+    /** Annotation by which a user asks to undo the adoption of a ValkeyCluster. */
+    public static final String UNDO_ADOPTION = PREFIX + "undo-adoption";
+
+    /** Annotation: since when, in seconds of Unix time, the adoption of a ValkeyCluster is being undone. */
+    public static final String GOING_BACK = PREFIX + "going-back-since";
+
     /** Label: what v0.6 calls {@link #SHARD}. */
     public static final String SHARD_INDEX = PREFIX + "shard-index";
 

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +34,23 @@ public interface AdoptionPort {
 
     /** Removes the ConfigMap, the Secret and the finalizers of v0.6. */
     ActionResult finish(ClusterDeclaration cluster);
+
+    /** Returns the means to undo an adoption. */
+    default Optional<Undo> undo() {
+        return Optional.empty();
+    }
+
+    /** What it takes to give a cluster back to v0.6. */
+    interface Undo {
+        /** Sets or removes the annotation {@code Markers.GOING_BACK}, if the cluster is still adopted. */
+        ActionResult mark(ClusterDeclaration cluster, Optional<Instant> since);
+
+        /** Returns the password with which the replicas of v0.6 log in; empty if it can't be read. */
+        Optional<SecretText> replicationPassword(ClusterDeclaration cluster);
+
+        /** Reverts {@link AdoptionPort#adopt}. Its first write ends {@link Cluster#adopted}, and its last one removes the mark. */
+        ActionResult restore(ClusterDeclaration cluster);
+    }
 
     /**
      * A cluster that v0.6 made.

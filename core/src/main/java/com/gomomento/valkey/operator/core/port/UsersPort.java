@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.port;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.util.List;
 import java.util.SortedMap;
@@ -29,6 +30,11 @@ public interface UsersPort {
 
     /** Like {@link #load}, logged in as another user with each target's password. For servers that don't know the operator yet. */
     default SortedMap<NodeName, ActionResult> loadAs(String user, List<Target> servers) {
+        return new TreeMap<>();
+    }
+
+    /** Lets servers log in to their primaries as this user from now on, and returns a result for each. */
+    default SortedMap<NodeName, ActionResult> replicateAs(String user, SecretText password, List<Target> servers) {
         return new TreeMap<>();
     }
 }

@@ -70,6 +70,18 @@ record Adoption(
     Optional<Duration> step(ClusterKey key, Instant now) {
         return port.observe(key).flatMap(old -> {
             ClusterDeclaration cluster = old.declaration();
+            Optional<List<ActionResult>> undoing = port.undo()
+                    .filter(_ -> !cluster.deleting() && !cluster.paused())
+                    .flatMap(undo -> new AdoptionUndo(undo, kubernetes, valkey).step(old, now));
+            if (undoing.isPresent()) {
+                UrgentFailovers.letGo(valkey, key);
+                port.tell(
+                        cluster,
+                        AdoptionMessages.undoing(undoing.get().stream()
+                                .flatMap(result -> ActionJournal.error(result).stream())
+                                .findFirst()));
+                return Optional.of(AGAIN);
+            }
             if (cluster.deleting() || (old.adopted() && old.replaced() && !cluster.paused())) {
                 ActionJournal.failure(key, "remove what v0.6 left", port.finish(cluster))
                         .ifPresent(journal::record);
@@ -87,6 +99,9 @@ record Adoption(
     private Optional<String> obstacle(ClusterDeclaration cluster, Instant now) {
         if (cluster.paused() || cluster.requests().containsKey(HOLD)) {
             return Optional.of(AdoptionMessages.held(cluster.paused() ? "spec.paused" : HOLD));
+        }
+        if (cluster.requests().containsKey(Markers.UNDO_ADOPTION)) {
+            return Optional.of(AdoptionMessages.held(Markers.UNDO_ADOPTION));
         }
         return switch (port.survey(cluster)) {
             case AdoptionPort.Unclear(String sentence) -> Optional.of(sentence);

@@ -8,7 +8,14 @@ final class AdoptionMessages {
 
     static final String PASSWORDS = "creating the operator's passwords";
 
+    static final String NO_PASSWORD = "repl-password can't be read from its Secret";
+
     private AdoptionMessages() {}
+
+    static String undoing(Optional<String> error) {
+        return "giving this cluster back to v0.6"
+                + error.map(words -> ": " + words).orElse("");
+    }
 
     static String waiting(String why) {
         return "this cluster of v0.6 is not repaired until it is adopted: " + why;

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -48,6 +49,10 @@ public final class Advice {
         server.directives().keySet().stream()
                 .filter(Syntax.OBSOLETE::contains)
                 .forEach(name -> sentences.add(name + " has no effect in Valkey"));
+        if (situation.declaration().requests().containsKey(Markers.UNDO_ADOPTION)) {
+            sentences.add(
+                    "the adoption is undone only if the cluster is not paused, no node was replaced, and those of v0.6 all answer and own all slots");
+        }
         String restart = situation.declaration().requests().get(ClusterDeclaration.RESTART);
         if (restart != null && situation.declaration().restartAt().isEmpty()) {
             sentences.add("annotation " + ClusterDeclaration.RESTART + " is '"

@@ -57,27 +57,27 @@
     <dependencies>
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>core</artifactId>
+        <artifactId>valkey-operator-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>logging</artifactId>
+        <artifactId>valkey-operator-logging</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>valkey-adapter</artifactId>
+        <artifactId>valkey-operator-valkey-adapter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>k8s-adapter</artifactId>
+        <artifactId>valkey-operator-k8s-adapter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
-        <artifactId>simulator</artifactId>
+        <artifactId>valkey-operator-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -326,6 +326,36 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Publishes a library's first name, too. Its jar in the folder target keeps that name, for class paths that have it. -->
+      <id>relocation</id>
+      <activation>
+        <file>
+          <exists>relocation.xml</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>relocation</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>relocation.xml</file>
+                  <pomFile>relocation.xml</pomFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- For ./dev release. -->
       <id>release</id>

@@ -10,7 +10,7 @@
     <version>0.7.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>core</artifactId>
+  <artifactId>valkey-operator-core</artifactId>
   <name>Valkey Operator: core</name>
   <description>The pure domain: models, observation, planner and reconcile loop. Depends on java.base alone.</description>
 
@@ -23,6 +23,7 @@
   </dependencies>
 
   <build>
+    <finalName>core-${project.version}</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

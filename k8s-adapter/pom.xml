@@ -10,14 +10,14 @@
     <version>0.7.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>k8s-adapter</artifactId>
+  <artifactId>valkey-operator-k8s-adapter</artifactId>
   <name>Valkey Operator: k8s-adapter</name>
   <description>Custom resources, informers, observer and executor, on the fabric8 client. Knows no Valkey.</description>
 
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>valkey-operator-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
@@ -39,4 +39,8 @@
       <artifactId>jackson-core</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <finalName>k8s-adapter-${project.version}</finalName>
+  </build>
 </project>

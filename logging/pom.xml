@@ -10,7 +10,7 @@
     <version>0.7.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>logging</artifactId>
+  <artifactId>valkey-operator-logging</artifactId>
   <name>Valkey Operator: logging</name>
   <description>JSON log lines in the shape of tracing-subscriber, and the RUST_LOG filter. Usable alone.</description>
 
@@ -43,4 +43,8 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <finalName>logging-${project.version}</finalName>
+  </build>
 </project>

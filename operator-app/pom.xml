@@ -17,19 +17,19 @@
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>valkey-operator-core</artifactId>
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>logging</artifactId>
+      <artifactId>valkey-operator-logging</artifactId>
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>valkey-adapter</artifactId>
+      <artifactId>valkey-operator-valkey-adapter</artifactId>
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>k8s-adapter</artifactId>
+      <artifactId>valkey-operator-k8s-adapter</artifactId>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>simulator</artifactId>
+      <artifactId>valkey-operator-simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

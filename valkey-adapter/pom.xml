@@ -10,14 +10,14 @@
     <version>0.7.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>valkey-adapter</artifactId>
+  <artifactId>valkey-operator-valkey-adapter</artifactId>
   <name>Valkey Operator: valkey-adapter</name>
   <description>One node's admin client, parsers, observer and executor, on Valkey GLIDE. Knows no Kubernetes.</description>
 
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>valkey-operator-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.valkey</groupId>
@@ -25,4 +25,8 @@
       <classifier>linux-x86_64</classifier>
     </dependency>
   </dependencies>
+
+  <build>
+    <finalName>valkey-adapter-${project.version}</finalName>
+  </build>
 </project>

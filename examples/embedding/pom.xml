@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>valkey-operator-core</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -8,14 +8,19 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 # The kernel of a virtual machine may have no dummy device; a bridge without ports does the same.
 make_node_addresses() {
-    local i
+    local i prefix=24
+    if [ "$IP_VERSION" = 6 ]; then
+        prefix=64
+        echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad # or a new address can't be used for a second
+        echo 1 >/proc/sys/net/ipv6/conf/all/forwarding
+    fi
     ip link set lo up
     ip link show node0 >/dev/null 2>&1 || ip link add node0 type bridge
     ip link set node0 up
-    for i in "${!ALL_NODES[@]}"; do ip addr replace "$NODE_NETWORK.$((i + 1))/24" dev node0; done
+    for i in "${!ALL_NODES[@]}"; do ip addr replace "$NODE_NETWORK$((i + 1))/$prefix" dev node0; done
     # There is no kube-proxy: the one Service with an address of its own is an address of this machine.
-    ip addr replace "$SERVICE_ADDRESS/32" dev node0
-    ip route replace default dev node0
+    ip addr replace "$SERVICE_ADDRESS" dev node0
+    ip "-$IP_VERSION" route replace default dev node0
     echo 1 >/proc/sys/net/ipv4/ip_forward
 }
 
@@ -37,14 +42,14 @@ start_api_server() {
         --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 \
         --listen-peer-urls http://127.0.0.1:2380
     daemon apiserver "$BIN/kube-apiserver" --etcd-servers=http://127.0.0.1:2379 \
-        --secure-port="$PORT" --bind-address=0.0.0.0 --advertise-address="$DNS_ADDRESS" \
+        --secure-port="$PORT" --bind-address="$ANY_ADDRESS" --advertise-address="$DNS_ADDRESS" \
         --tls-cert-file="$KEEP/apiserver.crt" --tls-private-key-file="$KEEP/apiserver.key" \
         --service-account-issuer=https://kubernetes.default.svc \
         --service-account-key-file="$KEEP/service-accounts.key" \
         --service-account-signing-key-file="$KEEP/service-accounts.key" \
         --token-auth-file="$KEEP/tokens.csv" --authorization-mode=Node,RBAC \
         --enable-admission-plugins=NodeRestriction --allow-privileged=true \
-        --service-cluster-ip-range=10.96.0.0/16 --kubelet-preferred-address-types=InternalIP \
+        --service-cluster-ip-range="$SERVICE_NETWORK" --kubelet-preferred-address-types=InternalIP \
         --audit-policy-file="$STATE/audit-policy.yaml" --audit-log-path="$STATE/log/audit.jsonl" --audit-log-maxsize=100
 }
 
@@ -59,7 +64,9 @@ start_controllers() {
 
 # Pods reach the API server at its Service's address; from outside the namespace the way in is a Unix socket.
 start_forwarders() {
-    daemon service-address socat "TCP-LISTEN:443,bind=$SERVICE_ADDRESS,fork,reuseaddr" "TCP:127.0.0.1:$PORT"
+    local address=$SERVICE_ADDRESS
+    [ "$IP_VERSION" = 4 ] || address="[$address]"
+    daemon service-address socat "TCP$IP_VERSION-LISTEN:443,bind=$address,fork,reuseaddr" "TCP:127.0.0.1:$PORT"
     daemon api-socket socat "UNIX-LISTEN:$STATE/api.sock,fork,unlink-early" "TCP:127.0.0.1:$PORT"
 }
 

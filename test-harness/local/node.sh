@@ -9,7 +9,6 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 . "$ROOT/test-harness/local/lib/all.sh"
 
 ZONES=(zone-a zone-b zone-c)
-POD_NETWORK=10.244.0.0/16
 
 # Folders at fixed places that containerd and kubelet share with no one: the node's own under the instance's state.
 mount_own_folders() {
@@ -67,7 +66,7 @@ EOF
     cat >"$HOME_FOLDER/net.d/10-pods.conflist" <<EOF
 {"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true,
   "ipMasq": false, "ipam": {"type": "host-local", "dataDir": "$STATE/addresses",
-  "ranges": [[{"subnet": "$POD_NETWORK"}]], "routes": [{"dst": "0.0.0.0/0"}]}}]}
+  "ranges": [[{"subnet": "$POD_NETWORK"}]], "routes": [{"dst": "$ANY_ADDRESS/0"}]}}]}
 EOF
 }
 
@@ -83,7 +82,7 @@ containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 # The network namespace is the boundary; only the API server is in it with us.
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
-clusterDNS: [$DNS_ADDRESS]
+clusterDNS: ["$DNS_ADDRESS"]
 clusterDomain: $DNS_DOMAIN
 resolvConf: ""
 address: $ADDRESS
@@ -108,7 +107,7 @@ NODE=$2
 shift 2
 HOME_FOLDER=$STATE/$NODE
 INDEX=${NODE#node}
-ADDRESS=$NODE_NETWORK.$INDEX
+ADDRESS=$NODE_NETWORK$INDEX
 PATH=$BIN:$PATH # containerd looks for its shim there
 join_cgroup "$NODE-system"
 

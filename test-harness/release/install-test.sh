@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 dev=(./dev --name "$1")
-export VALKEY_OPERATOR_DNS_DOMAIN=example.test
+export VALKEY_OPERATOR_DNS_DOMAIN=example.test VALKEY_OPERATOR_IPV6=yes
 work=$(mktemp -d)
 trap '"${dev[@]}" down; rm -rf "$work"' EXIT
 
@@ -13,9 +13,18 @@ helm() { "${dev[@]}" run "$HELM" -n valkey-operator "$@"; }
 # scales_to SHARDS: shows that an operator looks after the sample, and that its data is still there.
 scales_to() {
     kubectl scale valkeycluster/sample --replicas="$1"
-    kubectl wait valkeycluster/sample --for=jsonpath='{.status.shards}'="$1" --timeout=120s
-    kubectl wait valkeycluster/sample --for=condition=Ready --timeout=120s
+    kubectl wait valkeycluster/sample --for=jsonpath='{.status.shards}'="$1" --timeout=300s
+    kubectl wait valkeycluster/sample --for=condition=Ready --timeout=300s
     [ "$("${dev[@]}" valkey-cli default/sample get greeting)" = hello ]
+}
+
+# health: what the script for Argo CD says of the sample.
+health() {
+    {
+        kubectl get valkeycluster/sample -o go-template='obj = {metadata = {generation = {{.metadata.generation}} },
+            status = {state = "{{.status.state}}", observedGeneration = {{.status.observedGeneration}} } }'
+        echo " print((function() $(grep '^  ' deploy/argocd-health.yaml) end)().status)"
+    } | lua5.1 -
 }
 
 (cd dist && sha256sum --quiet -c SHA256SUMS)
@@ -28,9 +37,10 @@ helm lint --strict "${chart[0]}" --kube-version 1.30.0
 helm template "${chart[0]}" --kube-version 1.30.0 --set monitoring.rules=true | grep -c ValkeyDataLost
 helm install valkey "${chart[0]}" --create-namespace --wait
 kubectl apply -f deploy/samples/cluster-3x1.yaml
-kubectl wait valkeycluster/sample --for=condition=Ready --timeout=120s
+kubectl wait valkeycluster/sample --for=condition=Ready --timeout=300s
 "${dev[@]}" valkey-cli default/sample set greeting hello
 [ "$(kubectl get valkeycluster/sample -o jsonpath='{.status.endpoint}')" = sample.default.svc.example.test:6379 ]
+[[ $(kubectl get pods -o jsonpath='{.items[*].status.podIPs[*].ip}') =~ ^[0-9a-f:\ ]+$ ]]
 helm upgrade valkey "${chart[0]}" --set watchNamespace=default,monitoring.metricsPort=8080,resources.limits.memory=1Gi --wait
 [ "$(kubectl auth can-i list secrets -n kube-system --as=system:serviceaccount:valkey-operator:valkey-operator)" = no ]
 scales_to 2
@@ -39,18 +49,60 @@ helm uninstall valkey --wait
 echo "== Two files"
 kubectl apply -f dist/crds.yaml -f dist/operator.yaml 2>/dev/null
 scales_to 3
+
+echo "== A primary dies"
+primary=$(kubectl get pods -l valkey.gomomento.com/role=primary -o jsonpath='{.items[0].metadata.name}')
+kubectl exec "$primary" -- valkey-cli shutdown nosave now || true # the container ends under it
+kubectl wait "valkeynode/$primary" --for=delete --timeout=300s
+scales_to 3
+
+echo "== The columns of v0.6"
+kubectl apply -f dist/crds-v06-columns.yaml
+sleep 2 # the API server takes up a CRD a moment later
+[ "$(kubectl get valkeyclusters | xargs)" = "NAME CONFIG SHARDS REPLICAS STATE sample small 3 1 Active" ]
+kubectl get valkeynodes | grep -cE '^sample-\S+ +sample +\S+:9.1.2 +Active$'
 kubectl delete -f dist/operator.yaml
+
+echo "== The health check for Argo CD"
+[ "$(health)" = Healthy ]
+kubectl scale valkeycluster/sample --replicas=4
+[ "$(health)" = Progressing ]
+
+echo "== The image for arm64, under qemu"
+"${dev[@]}" run test-harness/release/emulate.sh dist/image-arm64.tar "$work/arm64" >"$work/arm64.log" &
+scales_to 4
+kill "$(cat "$work/arm64/pid")"
+wait $! || true # it was killed
+grep -c 'slot migration issued' "$work/arm64.log"
 
 echo "== Kustomize, from the last commit"
 kubectl apply -k "file://$PWD//deploy?ref=$(git rev-parse HEAD)"
 scales_to 2
 
-echo "== The example, copied out"
-tar -C "$work" -xzf dist/maven.tgz
+# runs_example: builds the example in the work folder, with none of this project's libraries that an earlier run has left.
+runs_example() {
+    rm -rf "$work/target"
+    maven -f "$work/pom.xml" compile dependency:copy-dependencies
+    "$JAVA_HOME/bin/java" -cp "$work/target/classes:$work/target/dependency/*" example.embedding.Simulation | grep -ic active
+    rm -r "$work/m2/com/gomomento"
+}
+
+maven() { "${dev[@]}" maven -q "-Dmaven.repo.local=$work/m2" "$@"; }
+
+echo "== The example, with libraries from a git URL"
+cp -r "$HOME/.m2/repository" "$work/m2"
+rm -rf "$work/m2/com/gomomento"
 mkdir "$work/src"
 cp -r examples/embedding/src/main "$work/src"
+sed s/valkey-operator-core/core/ examples/embedding/standalone.xml >"$work/pom.xml" # by its first name
+git clone -q "file://$PWD" "$work/clone"
+maven -f "$work/clone/pom.xml" -pl bom,core -am install -DskipUnitTests
+runs_example
+
+echo "== The example, with the libraries of the release"
+tar -C "$work" -xzf dist/maven.tgz
+runs_example
 cp examples/embedding/standalone.xml "$work/pom.xml"
-"${dev[@]}" maven -q -U -f "$work/pom.xml" compile dependency:copy-dependencies
-"$JAVA_HOME/bin/java" -cp "$work/target/classes:$work/target/dependency/*" example.embedding.Simulation | grep -ic active
+runs_example
 echo 'void main() { IO.println(new com.gomomento.valkey.operator.core.plan.MadeUpCluster(3, 1).killed(0, 0).explain()); }' >"$work/Ask.java"
 "$JAVA_HOME/bin/java" -cp "$work/target/dependency/*:$(find "$work/maven" -name '*-fixtures.jar')" "$work/Ask.java" | grep -c election

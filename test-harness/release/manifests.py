@@ -29,6 +29,16 @@ spec: {{- .Files.Get "rules.yaml" | nindent 2 }}
 {{- end }}
 """
 
+V06_COLUMNS = {
+    "valkeyclusters": [("Config", "string", "spec.configRef"), ("Shards", "integer", "spec.shards"),
+                       ("Replicas", "integer", "spec.replicasPerShard"), ("State", "string", "status.state")],
+    "valkeynodes": [("Cluster", "string", "spec.clusterName"), ("Image", "string", "spec.image"),
+                    ("Lifecycle", "string", "status.lifecycle")],
+    "valkeyconfigs": [("ImageRef", "string", "spec.imageRef"), ("BaseRef", "string", "spec.baseRef")],
+    "valkeyimages": [("Repository", "string", "spec.repository"), ("Tag", "string", "spec.tag"), ("Version", "string", "spec.version")],
+    "valkeyroles": [("Age", "date", "metadata.creationTimestamp")],
+}
+
 
 def replaced(text, pattern, new):
     """Fails if the manifest has changed so that a value would have no effect."""
@@ -36,6 +46,19 @@ def replaced(text, pattern, new):
     if not count:
         sys.exit(f"deploy/operator.yaml has nothing like {pattern}")
     return result
+
+
+def with_v06_columns(crd):
+    """Returns a CRD that prints just the columns of v0.6. The others come with -o wide."""
+    columns = V06_COLUMNS[crd.stem]
+
+    def arranged(match):
+        first = [f"        - {{name: {name}, type: {kind}, jsonPath: .{path}}}\n" for name, kind, path in columns]
+        wide = [re.sub("(, priority: 1)?}", ", priority: 1}", line) for line in match[0].splitlines(keepends=True)
+                if not any(path in line for _, _, path in columns)]
+        return "".join(first + wide)
+
+    return replaced(crd.read_text(), r"(?<=additionalPrinterColumns:\n)( {8}- .*\n)+", arranged)
 
 
 def template(manifest, resources, one_namespace):
@@ -61,6 +84,7 @@ def main(deploy, target, image, version):
     manifest = replaced((deploy / "operator.yaml").read_text(), "image: .*", f"image: {image}")
     (target / "operator.yaml").write_text(manifest)
     (target / "crds.yaml").write_text("---\n".join(file.read_text() for file in sorted(deploy.glob("crds/*.yaml"))))
+    (target / "crds-v06-columns.yaml").write_text("---\n".join(map(with_v06_columns, sorted(deploy.glob("crds/*.yaml")))))
 
     chart = target / "valkey-operator"
     shutil.copytree(deploy / "crds", chart / "crds")

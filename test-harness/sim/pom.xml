@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>simulator</artifactId>
+  <artifactId>valkey-operator-simulator</artifactId>
   <name>Valkey Operator: simulator</name>
   <description>A deterministic world for the reconcile loop: Kubernetes and Valkey as models, on a virtual clock and one seed.</description>
 
@@ -23,11 +23,12 @@
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
-      <artifactId>core</artifactId>
+      <artifactId>valkey-operator-core</artifactId>
     </dependency>
   </dependencies>
 
   <build>
+    <finalName>simulator-${project.version}</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

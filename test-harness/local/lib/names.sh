@@ -9,9 +9,13 @@ STATES=${XDG_STATE_HOME:-$HOME/.local/state}/valkey-operator
 
 KUBERNETES_VERSION=1.37.2
 ALL_NODES=(node1 node2 node3)
-NODE_NETWORK=10.0.0         # node1 is .1, which is also where the cluster's DNS listens
-SERVICE_ADDRESS=10.96.0.1   # of the Service "kubernetes"
-DNS_ADDRESS=$NODE_NETWORK.1
+# A node's address is NODE_NETWORK and its number. The first address of SERVICE_NETWORK is that of the Service "kubernetes".
+if [ "${VALKEY_OPERATOR_IPV6:-}" ]; then
+    IP_VERSION=6 ANY_ADDRESS=:: NODE_NETWORK=fd00:10:: SERVICE_NETWORK=fd00:96::/112 SERVICE_ADDRESS=fd00:96::1 POD_NETWORK=fd00:244::/112
+else
+    IP_VERSION=4 ANY_ADDRESS=0.0.0.0 NODE_NETWORK=10.0.0. SERVICE_NETWORK=10.96.0.0/16 SERVICE_ADDRESS=10.96.0.1 POD_NETWORK=10.244.0.0/16
+fi
+DNS_ADDRESS=${NODE_NETWORK}1
 DNS_DOMAIN=${VALKEY_OPERATOR_DNS_DOMAIN:-cluster.local}
 PAUSE_IMAGE=docker.io/local/pause:1
 

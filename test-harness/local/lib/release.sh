@@ -29,12 +29,16 @@ command_release() {
 }
 
 release_libraries() {
-    local log=$CACHE/log/release.log
+    local log=$CACHE/log/release.log file
     step "Libraries, SBOM"
     rm -rf "$ROOT/operator-app/target/lib"
     maven -P release -pl bom,operator-app,test-harness/sim -am deploy -DskipUnitTests \
         -Dmaven.install.skip -Dspotless.check.skip=true "-DaltDeploymentRepository=dist::file://$DIST/maven" >"$log" 2>&1 ||
         die "the libraries do not build (see $log)"
+    for file in "$ROOT"/{*,test-harness/sim}/relocation.xml; do
+        maven -N deploy:deploy-file "-Dfile=$file" "-DpomFile=$file" "-Durl=file://$DIST/maven" >>"$log" 2>&1 ||
+            die "$file can't be published (see $log)"
+    done
     cp "$ROOT/operator-app/target/bom.json" "$DIST/sbom.cdx.json"
     tar -C "$DIST" --remove-files -czf "$DIST/maven.tgz" maven
     step_done
@@ -72,12 +76,13 @@ release_arm64() {
     step_done
 }
 
-# test_release: installs what ./dev release makes, in each way, on a bare Kubernetes.
+# test_release: installs what ./dev release makes, in each way, on a bare Kubernetes with IPv6 only.
 test_release() {
     command_release "$(operator_image_name)"
+    is_there lua5.1 || with_lock "$CACHE/apt.lock" 600 install_packages lua5.1
     ensure_go
     step "Helm"
     CGO_ENABLED=0 "$GO" -C "$ROOT/test-harness/release/helm" build "${GO_BUILD_FLAGS[@]}" -o "$CACHE/helm" helm.sh/helm/v4/cmd/helm
     step_done
-    HELM=$CACHE/helm "$ROOT/test-harness/release/install-test.sh" "$NAME-release"
+    HELM=$CACHE/helm "$ROOT/test-harness/release/install-test.sh" "$NAME-ipv6"
 }

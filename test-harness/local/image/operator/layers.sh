@@ -8,9 +8,7 @@ home=opt/valkey-operator
 mkdir -p "$target/libraries/$home/lib" "$target/operator/$home/lib"
 for jar in "$checkout"/operator-app/target/operator-app-*.jar "$checkout"/operator-app/target/lib/*.jar; do
     layer=libraries
-    for module in core logging valkey-adapter k8s-adapter operator-app; do
-        [[ ${jar##*/} != "$module"-[0-9]* ]] || layer=operator
-    done
+    [[ ${jar##*/} != @(valkey-operator|operator-app)-* ]] || layer=operator
     cp "$jar" "$target/$layer/$home/lib/"
 done
 cp "$checkout/test-harness/local/image/operator/jvm.args" "$target/operator/$home/"

@@ -144,7 +144,7 @@ public record HistoricalBug(
 
     private static List<HistoricalBug> ofTheLoop() {
         return List.of(
-                bug("StoredPhase", "S4", unguarded(withFirst(new StoredPhase())), Histories.crashes("bootstrap"), 55),
+                bug("StoredPhase", "S4", unguarded(withFirst(new StoredPhase())), Histories.crashes("bootstrap"), 85),
                 bug(
                         "RebornInSilence",
                         "S17",
@@ -157,7 +157,7 @@ public record HistoricalBug(
                         "S20",
                         guarded(with(Map.of(FollowRule.class, new CopyWithoutRoom()))),
                         Histories.drawnWithMemory(),
-                        1325),
+                        1500),
                 bug("LastReconciledAt", "L2", guarded(withFirst(new LastReconciledAt())), Histories.journey("roll"), 1),
                 bug("ActiveWhenReady", "S18", guarded(new ActiveWhenReady()), Histories.journey("bootstrap"), 1),
                 bug(

@@ -30,7 +30,7 @@ final class ExporterContainer {
                 "startupProbe", Map.of("tcpSocket", Map.of("port", PORT), "periodSeconds", 1, "failureThreshold", 30));
         container.put("resources", PodTemplate.resources(exporter.cpu(), exporter.memory()));
         container.put("securityContext", PodTemplate.containerSecurity());
-        container.put("terminationMessagePolicy", "FallbackToLogsOnError");
+
         member.spec().endpoint().tls().ifPresent(_ -> container.put("volumeMounts", List.of(PodTemplate.TLS_MOUNT)));
         return container;
     }

@@ -234,7 +234,7 @@ final class PodReader {
         return status.objects("containerStatuses").stream()
                 .filter(container -> !container.at("state", "terminated").isEmpty())
                 .findFirst()
-                .map(container -> otherContainersExit(container, "state"))
+                .map(PodReader::otherContainersExit)
                 .or(() -> status.objects("initContainerStatuses").stream()
                         .filter(_ -> status.has(Map.of("phase", "Running")))
                         .flatMap(sidecar -> crash(sidecar).stream())
@@ -243,24 +243,29 @@ final class PodReader {
 
     /** The last end of a sidecar that the kubelet restarts, until it is ready again. Its present state changes with each attempt. */
     private static Optional<PodView.Exit> crash(KubeObject sidecar) {
-        return sidecar.flag("ready") || sidecar.at("lastState", "terminated").isEmpty()
+        KubeObject end = sidecar.at("lastState", "terminated");
+        return sidecar.flag("ready") || end.isEmpty()
                 ? Optional.empty()
-                : Optional.of(otherContainersExit(sidecar, "lastState"));
+                : Optional.of(new PodView.Exit(
+                        PodView.Exit.RESTARTING,
+                        Optional.empty(),
+                        "container " + nameOf(sidecar) + " has ended ("
+                                + end.text("reason").orElse("Error") + ")"));
     }
 
     /** The failure of an init container. The server can't start after it. */
     private static Optional<PodView.Exit> initContainerExit(KubeObject status) {
         for (KubeObject container : status.objects("initContainerStatuses")) {
             if (container.at("state", "terminated").number("exitCode").orElse(0L) != 0) {
-                return Optional.of(otherContainersExit(container, "state"));
+                return Optional.of(otherContainersExit(container));
             }
         }
         return Optional.empty();
     }
 
     /** The end of a container other than the server's. It has no exit code, which would be taken for the server's. */
-    private static PodView.Exit otherContainersExit(KubeObject container, String state) {
-        KubeObject end = container.at(state, "terminated");
+    private static PodView.Exit otherContainersExit(KubeObject container) {
+        KubeObject end = container.at("state", "terminated");
         String words =
                 joined("container " + nameOf(container), end.text("message").orElse(""));
         return new PodView.Exit(end.text("reason").orElse("Error"), Optional.empty(), words);

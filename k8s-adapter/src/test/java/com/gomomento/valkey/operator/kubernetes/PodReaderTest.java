@@ -243,4 +243,17 @@ class PodReaderTest {
                  "spec": %s, "status": %s}""".formatted(labels, spec, status);
         return new KubeObject(Json.read(text.getBytes(StandardCharsets.UTF_8)));
     }
+
+    @Test
+    void aSidecarThatIsRestartedIsToldUntilItIsReady() throws IOException {
+        String status = """
+        {"phase": "PHASE", "initContainerStatuses": [
+         {"name": "exporter", "ready": false, "lastState": {"terminated": {"reason": "OOMKilled"}}}]}""";
+        String running = status.replace("PHASE", "Running");
+        String words = "container exporter has ended (OOMKilled)";
+
+        assertThat(pod(status.replace("PHASE", "Pending")).trouble()).contains(new Waiting("Restarting", words));
+        assertThat(pod(running).exit()).contains(new PodView.Exit("Restarting", Optional.empty(), words));
+        assertThat(pod(running.replace("false", "true")).exit()).isEmpty();
+    }
 }

@@ -250,6 +250,8 @@ public record PodView(
      * @param at when the server's container ended, if Kubernetes says so
      */
     public record Exit(String reason, Optional<Integer> exitCode, String message, Optional<Instant> at) {
+        /** The reason of a sidecar that has ended, and that the kubelet starts again. */
+        public static final String RESTARTING = "Restarting";
 
         /** Creates an end without its time. */
         public Exit(String reason, Optional<Integer> exitCode, String message) {

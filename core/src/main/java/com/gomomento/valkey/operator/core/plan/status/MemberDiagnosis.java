@@ -97,6 +97,14 @@ final class MemberDiagnosis {
      * A person must decide about the replacement. If the extra container is meant to end, it would end in each successor, too.
      */
     private static void tellNeverReady(Member member, Draft draft) {
+        PodView.Exit exit = member.pod().flatMap(PodView::exit).orElseThrow();
+        if (exit.reason().equals(PodView.Exit.RESTARTING)) {
+            draft.because(
+                    Reason.Kind.BLOCKED,
+                    "pod " + member.name() + " serves, but is not Ready until the kubelet has restarted a sidecar: "
+                            + exit.message());
+            return;
+        }
         draft.because(
                 Reason.Kind.BLOCKED,
                 "pod " + member.name()

@@ -10,6 +10,7 @@ STATES=${XDG_STATE_HOME:-$HOME/.local/state}/valkey-operator
 KUBERNETES_VERSION=1.37.2
 ALL_NODES=(node1 node2 node3)
 # A node's address is NODE_NETWORK and its number. The first address of SERVICE_NETWORK is that of the Service "kubernetes".
+# shellcheck disable=SC2034 # for control-plane.sh and node.sh
 if [ "${VALKEY_OPERATOR_IPV6:-}" ]; then
     IP_VERSION=6 ANY_ADDRESS=:: NODE_NETWORK=fd00:10:: SERVICE_NETWORK=fd00:96::/112 SERVICE_ADDRESS=fd00:96::1 POD_NETWORK=fd00:244::/112
 else

@@ -51,12 +51,7 @@ class AdoptionIT {
 
         canaries.assertAll();
         assertThat(cluster.podNames()).doesNotContainAnyElementsOf(OLD);
-        Patience.until(
-                LIMIT,
-                "the finalizer to go",
-                () -> kubectl.run("-n", namespace, "get", "valkeycluster/shop", "-o", "jsonpath={.metadata.finalizers}")
-                        .isBlank());
-        assertThat(DeletionIT.left(scenario)).doesNotContain("configmap/shop-acl", "secret/shop-operator-auth");
+        awaitCleanup(scenario);
     }
 
     @Test
@@ -76,6 +71,24 @@ class AdoptionIT {
         kubectl.run("-n", scenario.namespace(), "annotate", "valkeycluster/shop", UNDO + "-");
         scenario.check(cluster).replaced(cluster.pod(OLD.getFirst()), LIMIT);
         canaries.assertAll();
+        awaitCleanup(scenario);
+    }
+
+    private static void awaitCleanup(Scenario scenario) {
+        Patience.until(
+                LIMIT,
+                "the finalizer to go",
+                () -> scenario.bench()
+                        .kubectl()
+                        .run(
+                                "-n",
+                                scenario.namespace(),
+                                "get",
+                                "valkeycluster/shop",
+                                "-o",
+                                "jsonpath={.metadata.finalizers}")
+                        .isBlank());
+        assertThat(DeletionIT.left(scenario)).doesNotContain("configmap/shop-acl", "secret/shop-operator-auth");
     }
 
     private static Door door(Scenario scenario, Path folder) throws Exception {

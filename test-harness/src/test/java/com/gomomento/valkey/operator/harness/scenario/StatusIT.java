@@ -55,11 +55,11 @@ class StatusIT {
         assertThat(wide.getFirst()).matches("NAME +STATE +SHARDS +REPLICAS +READY +VERSION +AGE +CONFIG +MESSAGE *");
         assertThat(wide.get(1)).contains(scenario.plainConfig());
         List<String> nodes = get(scenario, "valkeynodes");
-        assertThat(nodes.getFirst()).matches("NAME +CLUSTER +SHARD +ROLE +LIFECYCLE +IP +AGE *");
+        assertThat(nodes.getFirst()).matches("NAME +CLUSTER +SHARD +ROLE +LIFECYCLE +IP +AGE +IMAGE *");
         assertThat(nodes.subList(1, nodes.size()))
                 .hasSize(2)
-                .allMatch(
-                        line -> line.matches("shop-[0-9a-f]{5} +shop +0 +(primary|replica) +Active +[0-9.]+ +\\w+ *"));
+                .allMatch(line -> line.matches(
+                        "shop-[0-9a-f]{5} +shop +0 +(primary|replica) +Active +[0-9.]+ +\\w+ +\\S+:9.1.2 *"));
     }
 
     private static List<String> get(Scenario scenario, String kind, String... options) {

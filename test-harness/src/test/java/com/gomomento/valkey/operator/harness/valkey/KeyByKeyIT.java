@@ -342,9 +342,9 @@ class KeyByKeyIT extends RealServers {
                 .mapToObj(i -> cluster.run(move))
                 .takeWhile(result -> !(result instanceof AlreadyDone))
                 .peek(result -> assertThat(result).isInstanceOf(Applied.class))
-                .limit(100)
+                .limit(400)
                 .count();
-        assertThat(calls).isGreaterThan(1);
+        assertThat(calls).as("calls until the move is done").isStrictlyBetween(1L, 400L);
         assertThat(target().call("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(data.slot(source()))))
                 .isEqualTo("400000");
         cluster.awaitFormed(2);

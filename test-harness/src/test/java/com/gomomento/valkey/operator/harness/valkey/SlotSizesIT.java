@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,8 +42,12 @@ class SlotSizesIT extends RealServers {
                 assertThat(modelled.write(data.slot(real), key, 1).done()).isTrue();
             }
         }
-        SlotSizes told = Optional.ofNullable(
-                        port.slotSizes(List.of(real.target())).get(real.name()))
+        // A server that answers late is asked again, as the operator does it.
+        SlotSizes told = Stream.generate(
+                        () -> port.slotSizes(List.of(real.target())).getOrDefault(real.name(), SlotSizes.UNKNOWN))
+                .limit(30)
+                .filter(sizes -> sizes.knows(SlotSet.ALL))
+                .findFirst()
                 .orElse(SlotSizes.UNKNOWN);
         SlotSizes expected = modelled.slotSizes();
 

@@ -241,15 +241,12 @@ public final class Planner {
         Duration again = draft.requeueAfter();
         // While the cluster is paused, nothing that the plan waits for happens by itself.
         boolean idle = declaration.paused() && again.compareTo(PAUSED_POLL) < 0;
+        List<Reason> reasons = draft.reasons();
+        List<Explanation.Part> parts = draft.parts();
+        List<String> nextSteps = reasons.isEmpty() ? List.of() : NextSteps.of(parts);
         Plan plan = new Plan(
-                actions,
-                wording.status(),
-                idle ? PAUSED_POLL : again,
-                draft.reasons(),
-                draft.events(),
-                next,
-                draft.reasons().isEmpty() ? List.of() : NextSteps.of(draft.parts()));
-        return new Explanation(plan, draft.parts());
+                actions, wording.status(), idle ? PAUSED_POLL : again, reasons, draft.events(), next, nextSteps);
+        return new Explanation(plan, parts);
     }
 
     /** What was refused of an earlier spec is neither told under a new one nor delays it. */

@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
-import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -52,8 +51,7 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
             return since.filter(_ -> asked).map(_ -> List.of(port.restore(cluster)));
         }
         if (asked && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present present) {
-            SortedMap<NodeName, Target> targets = Targets.of(
-                    present.view(), TlsStep.trust(present, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
+            SortedMap<NodeName, Target> targets = Targets.of(present, now);
             Observation seen = new Observation(present.view(), valkey.observe(List.copyOf(targets.values())));
             if (isPossible(seen)) {
                 if (since.isEmpty()) {

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
-import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
@@ -8,7 +7,6 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Utilization;
-import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -67,8 +65,8 @@ public final class LoadLoop {
     }
 
     private SortedMap<NodeName, Utilization> sample(KubernetesPort.Present cluster, Instant now) {
-        Optional<Trust> tls = TlsStep.trust(cluster, Ledger.EMPTY.access());
-        SortedMap<NodeName, Target> targets = Targets.of(cluster.view(), tls, Optional.empty(), Ledger.EMPTY, now);
+
+        SortedMap<NodeName, Target> targets = Targets.of(cluster, now);
         List<PodView> pods = cluster.view().pods().values().stream()
                 .filter(pod -> !pod.terminating())
                 .toList();

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +31,11 @@ final class Targets {
     private static final Duration SILENT = Duration.ofSeconds(15);
 
     private Targets() {}
+
+    /** Returns the servers to ask, for a caller that has no ledger. */
+    static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
+        return of(cluster.view(), TlsStep.trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
+    }
 
     static SortedMap<NodeName, ValkeyPort.Target> of(
             KubernetesView view, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {

@@ -63,8 +63,8 @@ class PodFieldsIT {
         scenario.change(
                 ValkeyKind.CONFIG, config, Map.of("exporter", Map.of("image", "docker.io/valkey/valkey:9.1.2")));
         cluster.awaitMessage("container exporter", LIMIT);
-        scenario.faults().delete(cluster.member(0, false));
         Set<String> before = cluster.podNames();
+        scenario.faults().delete(cluster.member(0, false));
         Patience.until(
                 LIMIT, "a new replica", () -> !before.containsAll(cluster.ask().keySet()));
         assertThat(cluster.podNames()).contains(primary.getMetadata().getName());

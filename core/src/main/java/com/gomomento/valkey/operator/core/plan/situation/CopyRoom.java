@@ -80,15 +80,17 @@ public final class CopyRoom {
 
     /** Returns the memory in bytes that a member's container may use now; empty if neither Kubernetes nor the pod's note says. */
     public static OptionalLong limit(Member member) {
-        return member.pod().flatMap(ServerConfig::limits).stream()
-                .mapToLong(PodView.Limits::memoryBytes)
-                .filter(bytes -> bytes > 0)
-                .findFirst();
+        return memory(member.pod().flatMap(ServerConfig::limits));
     }
 
     /** Like {@link #limit(Member)}. A server whose pod is gone is taken to have what the spec says. */
     public static OptionalLong limit(Member member, Situation situation) {
-        return limits(member, situation).stream()
+        return memory(limits(member, situation));
+    }
+
+    /** A limit of 0 is none. */
+    private static OptionalLong memory(Optional<PodView.Limits> limits) {
+        return limits.stream()
                 .mapToLong(PodView.Limits::memoryBytes)
                 .filter(bytes -> bytes > 0)
                 .findFirst();

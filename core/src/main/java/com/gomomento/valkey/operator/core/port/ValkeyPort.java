@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.port;
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -96,6 +97,8 @@ public interface ValkeyPort {
      * @param password password of the operator's internal user
      * @param directives names of the directives whose current values an observation must report
      * @param tls how to verify the server; empty for plain text
+     * @param mustBe set if another pod may have the address by now. Without TLS, a port then opens no new connection with the
+     *     password until the server has named this node id. A connection that is open already may be used.
      */
     record Target(
             NodeName name,
@@ -103,12 +106,24 @@ public interface ValkeyPort {
             int port,
             SecretText password,
             SortedSet<String> directives,
-            Optional<Trust> tls) {
+            Optional<Trust> tls,
+            Optional<NodeId> mustBe) {
         /** Refuses a blank address and ports outside 1 to 65535. */
         public Target {
             directives = Collections.unmodifiableSortedSet(new TreeSet<>(directives));
             Check.notBlank("ip", ip);
             Check.that(port >= 1 && port <= 65535, "port is " + port + ", allowed is 1 to 65535");
+        }
+
+        /** Creates a target whose address is known to be the member's. */
+        public Target(
+                NodeName name,
+                String ip,
+                int port,
+                SecretText password,
+                SortedSet<String> directives,
+                Optional<Trust> tls) {
+            this(name, ip, port, password, directives, tls, Optional.empty());
         }
 
         /** Creates a target that speaks plain text. */
@@ -119,6 +134,11 @@ public interface ValkeyPort {
         /** Creates a target that is not asked for any directive. */
         public Target(NodeName name, String ip, int port, SecretText password) {
             this(name, ip, port, password, new TreeSet<>());
+        }
+
+        /** Returns a copy that gives the password only to the server with this node id. */
+        public Target onlyIf(NodeId id) {
+            return new Target(name, ip, port, password, directives, tls, Optional.of(id));
         }
 
         /** Returns how to reach another member of the same cluster. */

@@ -23,7 +23,8 @@ import java.util.TreeMap;
 /**
  * Servers that run on though their pods are gone. These pods were deleted by force, or with the Node of their machine, while its
  * kubelet was stuck or cut off. Kubernetes knows nothing of such servers, but they serve clients, and may have the only copy of
- * their data. So they are asked for as long as they answer.
+ * their data. So they are asked for as long as they answer. Another tenant's pod may have such an address by now, so each
+ * target names the node id that the server must show before it gets the password.
  */
 final class PodlessServers {
 
@@ -59,8 +60,8 @@ final class PodlessServers {
         if (suspects.isEmpty()) {
             return reports;
         }
-        suspects.replaceAll((name, plain) ->
-                new ValkeyPort.Target(name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls));
+        suspects.replaceAll((name, plain) -> new ValkeyPort.Target(
+                name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls, plain.mustBe()));
         SortedMap<NodeName, NodeReport> all = new TreeMap<>(reports);
         valkey.observe(List.copyOf(suspects.values())).forEach((name, report) -> {
             if (mayBeThere(Objects.requireNonNull(view.records().get(name)), report)) {
@@ -93,10 +94,11 @@ final class PodlessServers {
                 suspects.put(
                         record.name(),
                         new ValkeyPort.Target(
-                                record.name(),
-                                ip.get(),
-                                ServerConfig.CLIENT_PORT,
-                                credentials.get().operator()));
+                                        record.name(),
+                                        ip.get(),
+                                        ServerConfig.CLIENT_PORT,
+                                        credentials.get().operator())
+                                .onlyIf(record.status().nodeId().orElseThrow()));
             }
         }
         return suspects;

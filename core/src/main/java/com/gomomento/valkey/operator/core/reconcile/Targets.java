@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
@@ -59,11 +60,23 @@ final class Targets {
                                             Optional.ofNullable(
                                                     pod.annotations().get(Markers.DIRECTIVES)),
                                             _ -> ServerConfig.directivesOf(pod, spec)),
-                                    tls));
+                                    tls,
+                                    mustBe(pod, view)));
                 }
             }
         }
         return targets;
+    }
+
+    /**
+     * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays is sure to
+     * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
+     */
+    private static Optional<NodeId> mustBe(PodView pod, KubernetesView view) {
+        return pod.ready() && !pod.terminating()
+                ? Optional.empty()
+                : Optional.ofNullable(view.records().get(pod.name()))
+                        .flatMap(record -> record.status().nodeId());
     }
 
     /** Returns the addresses at which a member may still run. */

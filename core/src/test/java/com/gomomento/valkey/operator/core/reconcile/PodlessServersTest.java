@@ -20,7 +20,10 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,8 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whose server is asked for though its pod is gone. */
 class PodlessServersTest {
@@ -54,7 +59,11 @@ class PodlessServersTest {
     private final SortedMap<NodeName, PodView> pods = new TreeMap<>();
 
     private Collection<ValkeyPort.Target> asked(NodeReport... reports) {
-        KubernetesView view = new KubernetesView(
+        return PodlessServers.suspects(view(), List.of(reports), endings).values();
+    }
+
+    private KubernetesView view() {
+        return new KubernetesView(
                 new TreeMap<>(Map.of(LOST, RECORD)),
                 pods,
                 true,
@@ -63,7 +72,6 @@ class PodlessServersTest {
                 true,
                 Optional.empty(),
                 OptionalInt.empty());
-        return PodlessServers.suspects(view, List.of(reports), endings).values();
     }
 
     private static MemberBelief line(NodeId id, boolean linkUp) {
@@ -105,6 +113,55 @@ class PodlessServersTest {
     @Test
     void oneThatItsPeersReachIsAsked() {
         assertThat(asked(peer(true))).extracting(ValkeyPort.Target::ip).containsExactly("10.0.0.1");
+    }
+
+    /** Otherwise another tenant's pod that has the address by now would get the password. */
+    @Test
+    void itMustNameItsIdBeforeItGetsThePassword() {
+        List<ValkeyPort.Target> asked = new ArrayList<>();
+        ValkeyPort valkey = new ValkeyPort() {
+            @Override
+            public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
+                asked.addAll(targets);
+                return new TreeMap<>();
+            }
+
+            @Override
+            public List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions) {
+                throw new AssertionError("a look changes nothing");
+            }
+        };
+        PodlessServers.observe(valkey, new TreeMap<>(), Optional.empty(), view(), endings);
+        assertThat(asked).extracting(ValkeyPort.Target::mustBe).containsExactly(Optional.of(ID));
+    }
+
+    /** The addresses of a lost Kubernetes node may be given out again while its pods are still listed. */
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "false, false, true", "true, true, true", "false, true, true"})
+    void onlyAReadyPodThatStaysIsSureToHaveItsAddress(boolean ready, boolean terminating, boolean doubted) {
+        pods.put(
+                LOST,
+                new PodView(
+                        LOST,
+                        "pod-1",
+                        "1",
+                        new ShardId(0),
+                        PodView.Phase.RUNNING,
+                        ready,
+                        Optional.of(StepFixture.NOW).filter(_ -> terminating),
+                        Optional.empty(),
+                        Optional.of("10.0.0.1"),
+                        StepFixture.NOW,
+                        Optional.empty(),
+                        "image",
+                        Optional.empty(),
+                        Optional.empty(),
+                        new TreeMap<>(),
+                        new TreeMap<>()));
+        assertThat(Targets.of(view(), Optional.empty(), Optional.empty(), Ledger.EMPTY, StepFixture.NOW)
+                        .values())
+                .extracting(ValkeyPort.Target::mustBe)
+                .containsExactly(Optional.of(ID).filter(_ -> doubted));
     }
 
     /** All pods were deleted by force: their successors know nobody. */

@@ -1,16 +1,31 @@
 # Permissions that users can refer to. The categories are applied first, then the commands, each in the given order.
+# docs/user/role-commands.txt lists every command that each role allows.
+#
+# Key patterns don't limit commands without keys, so reader and writer leave those out. The category keyspace has several, and
+# Valkey 8 refuses a rule that names CLUSTERSCAN. So the whole category is denied, and its commands with keys are allowed again.
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyRole
 metadata:
   name: reader
 spec:
   categories:
-    - name: read
-      access: allow
-    - name: connection
-      access: allow
-    - name: dangerous
-      access: deny
+    - {name: read, access: allow}
+    - {name: connection, access: allow}
+    - {name: keyspace, access: deny}
+    - {name: scripting, access: deny}
+    - {name: dangerous, access: deny}
+  commands:
+    - {name: dump, access: allow}
+    - {name: exists, access: allow}
+    - {name: expiretime, access: allow}
+    - {name: object, access: allow}
+    - {name: pexpiretime, access: allow}
+    - {name: pttl, access: allow}
+    - {name: touch, access: allow}
+    - {name: ttl, access: allow}
+    - {name: type, access: allow}
+    - {name: client|tracking, access: deny}
+    - {name: lolwut, access: deny}
 ---
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyRole
@@ -18,21 +33,41 @@ metadata:
   name: writer
 spec:
   categories:
-    - name: read
-      access: allow
-    - name: write
-      access: allow
-    - name: pubsub
-      access: allow
-    - name: transaction
-      access: allow
-    - name: connection
-      access: allow
-    - name: dangerous
-      access: deny
+    - {name: read, access: allow}
+    - {name: write, access: allow}
+    - {name: pubsub, access: allow}
+    - {name: transaction, access: allow}
+    - {name: connection, access: allow}
+    - {name: keyspace, access: deny}
+    - {name: scripting, access: deny}
+    - {name: dangerous, access: deny}
   commands:
-    - name: keys
-      access: deny
+    - {name: copy, access: allow}
+    - {name: del, access: allow}
+    - {name: dump, access: allow}
+    - {name: exists, access: allow}
+    - {name: expire, access: allow}
+    - {name: expireat, access: allow}
+    - {name: expiretime, access: allow}
+    - {name: move, access: allow}
+    - {name: object, access: allow}
+    - {name: persist, access: allow}
+    - {name: pexpire, access: allow}
+    - {name: pexpireat, access: allow}
+    - {name: pexpiretime, access: allow}
+    - {name: pttl, access: allow}
+    - {name: rename, access: allow}
+    - {name: renamenx, access: allow}
+    - {name: touch, access: allow}
+    - {name: ttl, access: allow}
+    - {name: type, access: allow}
+    - {name: unlink, access: allow}
+    - {name: client|tracking, access: deny}
+    - {name: lolwut, access: deny}
+    - {name: pubsub, access: deny}
+    # Valkey 8.1.1 checks the key of their first STORE option, and writes that of the last. Use GEOSEARCH and GEOSEARCHSTORE.
+    - {name: georadius, access: deny}
+    - {name: georadiusbymember, access: deny}
 ---
 # What every cluster client needs beside its data: to connect, and to find the node of a key.
 apiVersion: valkey.gomomento.com/v1alpha1
@@ -41,25 +76,39 @@ metadata:
   name: cluster-client
 spec:
   categories:
-    - name: connection
-      access: allow
-    - name: dangerous
-      access: deny
+    - {name: connection, access: allow}
+    - {name: dangerous, access: deny}
   commands:
-    - name: cluster|slots
-      access: allow
-    - name: cluster|shards
-      access: allow
-    - name: cluster|nodes
-      access: allow
-    - name: cluster|info
-      access: allow
-    - name: cluster|myid
-      access: allow
-    - name: cluster|keyslot
-      access: allow
-    - name: info
-      access: allow
+    - {name: client|tracking, access: deny}
+    - {name: cluster|slots, access: allow}
+    - {name: cluster|shards, access: allow}
+    - {name: cluster|nodes, access: allow}
+    - {name: cluster|info, access: allow}
+    - {name: cluster|myid, access: allow}
+    - {name: cluster|keyslot, access: allow}
+    - {name: info, access: allow}
+---
+# For SCAN and its kin. It shows the names of all keys and channels, whatever the user's patterns are.
+apiVersion: valkey.gomomento.com/v1alpha1
+kind: ValkeyRole
+metadata:
+  name: lister
+spec:
+  categories:
+    - {name: keyspace, access: allow}
+    - {name: write, access: deny}
+    - {name: dangerous, access: deny}
+  commands:
+    - {name: pubsub, access: allow}
+---
+# For clients that cache values themselves. With BCAST it shows the name of every key that changes, whatever the user's patterns are.
+apiVersion: valkey.gomomento.com/v1alpha1
+kind: ValkeyRole
+metadata:
+  name: client-cache
+spec:
+  commands:
+    - {name: client|tracking, access: allow}
 ---
 # For an exporter of metrics. It reads no data. It must not get config|get, which shows the password of the replicas.
 apiVersion: valkey.gomomento.com/v1alpha1
@@ -68,17 +117,10 @@ metadata:
   name: exporter
 spec:
   commands:
-    - name: ping
-      access: allow
-    - name: info
-      access: allow
-    - name: client|setname
-      access: allow
-    - name: cluster|info
-      access: allow
-    - name: latency|latest
-      access: allow
-    - name: latency|histogram
-      access: allow
-    - name: slowlog|len
-      access: allow
+    - {name: ping, access: allow}
+    - {name: info, access: allow}
+    - {name: client|setname, access: allow}
+    - {name: cluster|info, access: allow}
+    - {name: latency|latest, access: allow}
+    - {name: latency|histogram, access: allow}
+    - {name: slowlog|len, access: allow}

@@ -56,6 +56,11 @@ final class Names {
         return new ObjectName(key.namespace(), key.name() + "-tls-mounted");
     }
 
+    /** Users tend to call their own Secret {@code {cluster}-exporter}. */
+    static ObjectName exporterLogin(ClusterKey key) {
+        return new ObjectName(key.namespace(), key.name() + "-exporter-mounted");
+    }
+
     /** The keys that the operator's Secret with this name must have. Empty for other Secrets. */
     static List<String> keysOfSecret(String name) {
         if (name.endsWith(CREDENTIALS_SUFFIX)) {

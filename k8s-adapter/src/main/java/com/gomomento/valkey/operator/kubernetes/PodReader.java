@@ -64,7 +64,8 @@ final class PodReader {
                 metadata.texts("labels"),
                 annotations,
                 PodSizing.read(pod),
-                tolerations(pod.at("spec")));
+                tolerations(pod.at("spec")),
+                PodSizing.details(pod));
     }
 
     /**

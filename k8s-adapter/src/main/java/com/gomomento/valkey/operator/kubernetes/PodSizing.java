@@ -1,14 +1,22 @@
 package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView.Delay;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads how much CPU and memory a running server may use, and how far a change of that has come. */
 final class PodSizing {
+
+    private static final BigDecimal MOST = BigDecimal.valueOf(1L << 50);
 
     private PodSizing() {}
 
@@ -22,15 +30,43 @@ final class PodSizing {
                 : Optional.empty();
     }
 
-    private static Optional<Limits> limits(KubeObject container) {
-        KubeObject limits = container.at("resources", "limits");
-        Optional<String> cpu = limits.text("cpu").filter(PodSizing::isQuantity);
-        Optional<String> memory = limits.text("memory").filter(PodSizing::isQuantity);
-        return cpu.flatMap(amount -> memory.map(bytes -> ServerConfig.limits(amount, bytes)));
+    /** Returns the lowest limits that the pod's spec or status names for the server. Those of the whole pod bind its containers, too. */
+    static PodDetails details(KubeObject pod) {
+        List<KubeObject> places = List.of(
+                PodReader.container(pod.at("spec"), "containers"),
+                PodReader.container(pod.at("status"), "containerStatuses"),
+                pod.at("spec"));
+        return PodDetails.NONE
+                .withLimits(ServerConfig.limits(lowest("cpu", places), lowest("memory", places)))
+                // Kubernetes counts the changes of a pod's spec since 1.33.
+                .withAsCreated(pod.metadata().number("generation").equals(Optional.of(1L)));
     }
 
-    private static boolean isQuantity(String text) {
-        return Quantity.parse(text).isPresent();
+    /** True if the pod's spec has the limits of this container. */
+    static boolean asksFor(KubeObject pod, Map<String, ?> container) {
+        return limits(PodReader.container(pod.at("spec"), "containers"))
+                .equals(limits(new KubeObject(Map.copyOf(container))));
+    }
+
+    private static String lowest(String resource, List<KubeObject> places) {
+        return places.stream()
+                .flatMap(place -> amount(place, resource).stream())
+                .min(Comparator.comparing(text -> Quantity.parse(text).orElseThrow()))
+                .orElse(Resources.NONE);
+    }
+
+    /** A limit of 0 is none, and so is one that no Kubernetes node could have. */
+    private static Optional<String> amount(KubeObject holder, String resource) {
+        return holder.at("resources", "limits")
+                .text(resource)
+                .filter(text -> Quantity.parse(text)
+                        .filter(amount -> amount.signum() > 0 && amount.compareTo(MOST) <= 0)
+                        .isPresent());
+    }
+
+    private static Optional<Limits> limits(KubeObject container) {
+        return amount(container, "cpu")
+                .flatMap(cpu -> amount(container, "memory").map(memory -> ServerConfig.limits(cpu, memory)));
     }
 
     private static Optional<Delay> delay(KubeObject status) {

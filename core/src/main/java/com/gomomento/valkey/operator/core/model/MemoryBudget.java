@@ -22,6 +22,11 @@ public final class MemoryBudget {
 
     private MemoryBudget() {}
 
+    /** Returns how many bytes are for data unless the user sets {@code maxmemory}; {@link Long#MAX_VALUE} without a memory limit. */
+    public static long dataBytes(Resources resources) {
+        return resources.limitsMemory() ? resources.memoryBytes() / 100 * resources.dataPercent() : Long.MAX_VALUE;
+    }
+
     /**
      * Returns how many seconds it takes to copy data from a server.
      *

@@ -37,6 +37,7 @@ import java.util.SortedMap;
  * @param sizing how much CPU and memory the server may use; empty if Kubernetes can't change that while the pod runs, or
  *     the pod does not run yet
  * @param tolerations {@code spec.tolerations}, also those that admission has added
+ * @param details further facts
  */
 public record PodView(
         NodeName name,
@@ -57,7 +58,8 @@ public record PodView(
         SortedMap<String, String> labels,
         SortedMap<String, String> annotations,
         Optional<Sizing> sizing,
-        List<Toleration> tolerations) {
+        List<Toleration> tolerations,
+        PodDetails details) {
 
     /** Copies the maps. */
     public PodView {
@@ -66,6 +68,50 @@ public record PodView(
         labels = Check.sortedCopy(labels);
         tolerations = List.copyOf(tolerations);
         annotations = Check.sortedCopy(annotations);
+    }
+
+    /** Creates a pod of which no further details are known. */
+    public PodView(
+            NodeName name,
+            String uid,
+            String version,
+            ShardId shard,
+            Phase phase,
+            boolean ready,
+            Optional<Instant> unreadySince,
+            Optional<Instant> deadline,
+            Optional<String> machine,
+            Optional<String> ip,
+            Instant createdAt,
+            Optional<Fingerprint> template,
+            String image,
+            Optional<Trouble> trouble,
+            Optional<Exit> exit,
+            SortedMap<String, String> labels,
+            SortedMap<String, String> annotations,
+            Optional<Sizing> sizing,
+            List<Toleration> tolerations) {
+        this(
+                name,
+                uid,
+                version,
+                shard,
+                phase,
+                ready,
+                unreadySince,
+                deadline,
+                machine,
+                ip,
+                createdAt,
+                template,
+                image,
+                trouble,
+                exit,
+                labels,
+                annotations,
+                sizing,
+                tolerations,
+                PodDetails.NONE);
     }
 
     /** Creates a pod that tolerates no taint. */

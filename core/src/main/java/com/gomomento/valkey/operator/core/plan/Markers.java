@@ -40,6 +40,12 @@ public final class Markers {
      */
     public static final String RESIZED_TO = PREFIX + "resized-to";
 
+    /** Annotation: the limits that the pod had before the operator first resized it, and what became of that. */
+    public static final String OWN_SIZE = PREFIX + "own-size";
+
+    /** Annotation: {@code true} while the real memory limits of the shard's pods decide the server's {@code maxmemory}. */
+    public static final String FOLLOWS_LIMITS = PREFIX + "follows-limits";
+
     /** Annotation: where the pod was allowed to run, a line for each condition. Missing if the pod may run anywhere. */
     public static final String PLACEMENT = PREFIX + "placement";
 

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
@@ -97,6 +98,7 @@ final class NextLedger {
     private static SortedMap<String, Ledger.Setback> setbacks(Situation situation) {
         SortedMap<String, Ledger.Setback> setbacks = FailedMoves.remember(situation);
         setbacks.putAll(FailedHandovers.remember(situation));
+        setbacks.putAll(ResizeTries.remember(situation));
         return setbacks;
     }
 

@@ -30,6 +30,7 @@ import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
 import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
 import com.gomomento.valkey.operator.core.plan.primaries.SpreadRule;
 import com.gomomento.valkey.operator.core.plan.primaries.TakeoverRule;
+import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
 import com.gomomento.valkey.operator.core.plan.resources.ResizeRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -83,6 +84,7 @@ public final class Planner {
             new FenceRule(),
             new TakeoverRule(),
             new LostShardRule(),
+            new MaxmemoryRule(),
             new ClaimRule(),
             new MeetRule(),
             new FollowRule(),

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -209,16 +210,12 @@ public final class ServerConfig {
                 resources.memoryBytes() - maxmemory, resources.memoryBytes() / 100 * (100 - resources.dataPercent()));
     }
 
-    private static long dataBytes(Resources resources) {
-        return resources.limitsMemory() ? resources.memoryBytes() / 100 * resources.dataPercent() : Long.MAX_VALUE;
-    }
-
     /** Returns how many bytes servers may use for data; {@link Long#MAX_VALUE} if nothing limits it. */
     public static long maxmemory(ClusterSpec spec) {
         return Optional.ofNullable(spec.server().directives().get("maxmemory"))
                 .flatMap(MemorySize::parseBytes)
                 .filter(bytes -> bytes > 0)
-                .orElse(dataBytes(spec.server().resources()));
+                .orElse(MemoryBudget.dataBytes(spec.server().resources()));
     }
 
     /** Returns the user's directives, a line each, as a new pod notes them. */
@@ -254,10 +251,11 @@ public final class ServerConfig {
                 whole(Quantity.parse(memory).orElse(BigDecimal.ZERO)));
     }
 
-    /** Returns what a pod's server may use now: what the kubelet has put in force, else what the pod notes. */
+    /** Returns what a pod's server may use now: what the kubelet has put in force, else what the pod's spec says, else what it notes. */
     public static Optional<PodView.Limits> limits(PodView pod) {
         return pod.sizing()
                 .map(PodView.Sizing::inForce)
+                .or(pod.details()::limits)
                 .or(() -> resources(pod).map(made -> limits(made.cpu(), made.memory())));
     }
 

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
@@ -7,7 +9,9 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -33,6 +37,18 @@ final class Aftermath {
         this.pending = new TreeMap<>(scene.ledger.pending());
         this.answers = new TreeMap<>(scene.ledger.directives());
         pending.values().removeIf(shows -> !shows.isAfter(scene.now));
+    }
+
+    /** Plans and carries out until nothing is left to do, which must be so after 20 steps. Returns all plans. */
+    static List<Plan> settle(Scene scene) {
+        List<Plan> plans = new ArrayList<>();
+        do {
+            assertThat(plans).as("plans with actions").hasSizeLessThan(20);
+            scene.now = scene.now.plusSeconds(6);
+            plans.add(scene.planAndRemember());
+            new Aftermath(scene, Optional.empty()).of(plans.getLast());
+        } while (!plans.getLast().actions().isEmpty());
+        return plans;
     }
 
     /** Carries it out, publishes its status, and remembers what became of it. */
@@ -183,6 +199,8 @@ final class Aftermath {
                     node.name, DirectivesAnswer.refused(changes, refusal.get()).orElseThrow());
         } else {
             node.tells = new TreeMap<>(changes);
+            // A server is asked for its maxmemory only if the user has set it.
+            node.tells.keySet().removeIf(name -> name.equals("maxmemory") && !scene.directives.containsKey(name));
             Optional.ofNullable(changes.get("maxmemory")).ifPresent(bytes -> node.maxBytes = Long.parseLong(bytes));
             answers.put(node.name, DirectivesAnswer.taken(changes, changes));
         }

@@ -54,15 +54,8 @@ class ResizeTest {
         scene.resources = new Resources("1", mebibytes + "Mi", mebibytes * MIB);
     }
 
-    /** Plans and carries out until nothing is left to do. Returns all plans. */
     private List<Plan> settle() {
-        List<Plan> plans = new java.util.ArrayList<>();
-        do {
-            scene.now = scene.now.plusSeconds(6);
-            plans.add(scene.planAndRemember());
-            new Aftermath(scene, Optional.empty()).of(plans.getLast());
-        } while (!plans.getLast().actions().isEmpty() && plans.size() < 20);
-        return plans;
+        return Aftermath.settle(scene);
     }
 
     @Test
@@ -176,7 +169,8 @@ class ResizeTest {
     @Test
     void lessMemoryThanTheSpecSaysIsSetBack() {
         primary.sizing = sized(80);
-        assertThat(only(scene.plan(), ResizePod.class).memory()).isEqualTo("100Mi");
+        assertThat(only(settle().get(1), ResizePod.class).memory()).isEqualTo("100Mi");
+        assertThat(primary.sizing).isEqualTo(sized(100));
     }
 
     /** A replica that was cut off for long copies everything again, and nobody asks the operator first. */

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
@@ -93,6 +94,7 @@ final class SceneNode {
     /** What its server may use; empty in a Kubernetes that can't change it while the pod runs. */
     Optional<PodView.Sizing> sizing = Optional.empty();
 
+    PodDetails details = PodDetails.NONE;
     Optional<String> directives = Optional.empty();
     Optional<String> told = Optional.empty();
 
@@ -283,7 +285,9 @@ final class SceneNode {
                 exit,
                 labels(),
                 annotations(),
-                sizing.filter(_ -> phase != PodView.Phase.PENDING)));
+                sizing.filter(_ -> phase != PodView.Phase.PENDING),
+                List.of(),
+                details));
     }
 
     /** Its sandbox is made by then, and has an address. */

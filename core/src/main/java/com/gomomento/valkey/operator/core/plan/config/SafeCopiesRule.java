@@ -7,7 +7,9 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -58,7 +60,7 @@ public final class SafeCopiesRule implements Rule {
         SortedMap<String, String> told = member.answer().orElseThrow().directives();
         SortedMap<String, String> wanted = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
         wanted.put(WAIT, delay(member, told, situation));
-        buffer(member, pod, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
+        buffer(member, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
         SortedSet<String> users = ServerConfig.usersDirectives(pod, Optional.of(situation.spec()));
         wanted.keySet().removeAll(users);
         wanted.keySet().removeAll(situation.spec().server().directives().keySet());
@@ -73,11 +75,10 @@ public final class SafeCopiesRule implements Rule {
      * Returns how much may wait for each replica. While the server has more memory for a copy, more may wait. Otherwise the replica would
      * be dropped before it has caught up, and copy everything again.
      */
-    private static Optional<String> buffer(
-            Member member, PodView pod, SortedMap<String, String> told, Situation situation) {
+    private static Optional<String> buffer(Member member, SortedMap<String, String> told, Situation situation) {
         long maxmemory = member.answer().orElseThrow().memory().maxBytes();
         OptionalLong limit = CopyRoom.limit(member);
-        Optional<Resources> made = ServerConfig.resources(pod);
+        Optional<Resources> made = ShardMemory.limits(member, situation).map(PodLimits::resources);
         if (maxmemory == 0 || limit.isEmpty() || made.isEmpty()) {
             return Optional.empty();
         }

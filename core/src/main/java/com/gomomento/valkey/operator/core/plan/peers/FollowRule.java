@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.time.Duration;
@@ -99,9 +100,10 @@ public final class FollowRule implements Rule {
         if (!knownToAll(member.liveId(), situation)) {
             return Optional.of("all nodes know " + member.name());
         }
-        return lead.ownsSlots() && CopyRoom.isLacking(lead, situation)
-                ? Optional.of(lead.name() + " has the memory to be copied")
-                : Optional.empty();
+        return ShardMemory.obstacle(member, lead, situation)
+                .or(() -> lead.ownsSlots() && CopyRoom.isLacking(lead, situation)
+                        ? Optional.of(lead.name() + " has the memory to be copied")
+                        : Optional.empty());
     }
 
     private static boolean knownToAll(NodeId id, Situation situation) {

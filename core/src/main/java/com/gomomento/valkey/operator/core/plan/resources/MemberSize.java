@@ -3,20 +3,25 @@ package com.gomomento.valkey.operator.core.plan.resources;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.PodView.Delay;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
+import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
+import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.port.Journal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -53,14 +58,16 @@ final class MemberSize {
      */
     boolean makeRoom(Resources made) {
         long noted = CopyRoom.noted(pod);
-        if (noted == 0 && CopyRoom.needed(member, situation) <= sizing.asked().memoryBytes()) {
-            return false;
+        // A pod that is not of the spec may note the memory of the spec, which the copy does not need.
+        if ((noted == 0 || !situation.inputs().hasCurrentTemplate(member))
+                && CopyRoom.needed(member, situation) <= sizing.asked().memoryBytes()) {
+            return noted > 0;
         }
         long wanted = CopyRoom.generous(member, situation);
         long step = Math.max(1, made.memoryBytes() / STEPS);
         long memory = Math.max(noted, (wanted + step - 1) / step * step);
         if (memory > noted) {
-            noteSize(pod, memory, draft);
+            noteSize(pod, memory, situation, draft);
         } else if (sizing.asked().memoryBytes() < memory || refusedWithMoreCpu()) {
             resizeForCopy(made, Long.toString(memory));
         }
@@ -68,7 +75,7 @@ final class MemberSize {
     }
 
     private boolean refusedWithMoreCpu() {
-        return sizing.delay().filter(PodView.Delay::refused).isPresent()
+        return ResizeTries.stuck(pod, situation).isPresent()
                 && sizing.asked().cpuMillis() > sizing.inForce().cpuMillis();
     }
 
@@ -81,20 +88,30 @@ final class MemberSize {
         }
         return pod.sizing().isEmpty()
                 ? Optional.of("this Kubernetes can't resize a running pod")
-                : resources.flatMap(
-                        made -> InPlaceResize.refusal(pod, made.cpu(), Long.toString(CopyRoom.noted(pod)), situation));
+                : resources.flatMap(made ->
+                        InPlaceResize.refusal(pod, ownCpu(pod, made), Long.toString(CopyRoom.noted(pod)), situation));
     }
 
     /** Asks for more CPU as well, unless the machine has none to spare. */
     private void resizeForCopy(Resources made, String memory) {
-        long cpu = ServerConfig.limits(made.cpu(), made.memory()).cpuMillis();
+        String own = ownCpu(pod, made);
+        long cpu = ServerConfig.limits(own, memory).cpuMillis();
         String more = CPU_FOR_COPIES + "m";
         boolean faster = cpu < CPU_FOR_COPIES
                 && InPlaceResize.refusal(pod, more, memory, situation).isEmpty();
-        String asked = faster ? more : made.cpu();
+        String asked = faster ? more : own;
         if (InPlaceResize.refusal(pod, asked, memory, situation).isEmpty()) {
             draft.act(new ResizePod(pod, asked, memory));
         }
+    }
+
+    private static String ownCpu(PodView pod, Resources made) {
+        return SizeNote.of(pod)
+                .map(note -> note.own().cpuMillis())
+                .filter(millis ->
+                        millis != ServerConfig.limits(made.cpu(), made.memory()).cpuMillis())
+                .map(millis -> millis + "m")
+                .orElse(made.cpu());
     }
 
     /** Gives the pod the CPU and memory of the spec. If it is more memory, the server may use it once the container has it. */
@@ -107,11 +124,14 @@ final class MemberSize {
             draft.waitUntil(member.name() + " has the maxmemory of the spec");
         } else if (!(sizing.settled() && sizing.inForce().equals(limits))) {
             if (CopyRoom.noted(pod) == 0) {
-                noteSize(pod, limits.memoryBytes(), draft);
+                noteSize(pod, limits.memoryBytes(), situation, draft);
             } else {
-                resize(wanted, limits);
+                resize(member, new ResizePod(pod, wanted.cpu(), wanted.memory()), draft)
+                        .ifPresent(this::tellWait);
             }
-        } else if (maxmemory != most && !spec.server().directives().containsKey("maxmemory")) {
+        } else if (maxmemory != most
+                && !spec.server().directives().containsKey("maxmemory")
+                && !ShardMemory.follows(member, situation)) {
             setMaxmemory(member, maxmemory, draft);
         } else {
             note(
@@ -122,66 +142,41 @@ final class MemberSize {
                             Markers.RESOURCES,
                             ServerConfig.resources(spec),
                             Markers.RESIZED_TO,
-                            ""),
+                            "",
+                            Markers.OWN_SIZE,
+                            new SizeNote(limits, 0, false).text(ServerConfig.resources(spec))),
                     draft);
         }
     }
 
-    /**
-     * Takes back what the server had for a copy, and what others have taken from it. More than the spec says stays if others gave it: a
-     * person may have saved the server with it.
-     */
-    void keep(Resources made) {
-        Limits limits = ServerConfig.limits(made.cpu(), made.memory());
-        Limits asked = sizing.asked();
-        boolean ours = CopyRoom.noted(pod) > 0;
-        if (asked.equals(limits)) {
-            if (ours && sizing.settled()) {
-                noteSize(pod, 0, draft);
-            }
-        } else if (ours
-                && InPlaceResize.refusal(pod, made.cpu(), made.memory(), situation)
-                        .isPresent()) {
-            // Kubernetes 1.33 takes no memory back. The pod keeps it until it is replaced.
-            noteSize(pod, 0, draft);
-        } else if (ours) {
-            resize(made, limits);
+    /** Shows the kubelet's error at once. The kubelet tries again by itself, so the pod is not replaced yet. */
+    private void tellWait(String obstacle) {
+        String words = sizing.delay().map(Delay::message).orElse("");
+        if (!words.isEmpty()) {
+            draft.because(
+                    Reason.Kind.BLOCKED,
+                    "the kubelet could not resize pod " + pod.name() + " yet (" + words
+                            + "); if that lasts, the operator replaces the pod");
+        } else if (situation.isStuck()) {
+            draft.because(Reason.Kind.PROGRESS, "a pod gets its new size", Optional.of(obstacle));
         } else {
-            boolean less = asked.memoryBytes() < limits.memoryBytes() || asked.cpuMillis() < limits.cpuMillis();
-            tellOthers(less);
-            if (less) {
-                resize(made, limits);
-            }
+            draft.waitUntil(obstacle);
         }
     }
 
-    private void tellOthers(boolean less) {
-        Limits asked = sizing.asked();
-        draft.tellOnce(
-                pod.name().value(),
-                asked.toString(),
-                less ? Journal.Level.WARN : Journal.Level.DEBUG,
-                "operator.controller",
-                less
-                        ? "pod was resized by somebody else, setting it back"
-                        : "pod keeps more CPU or memory than its configuration says",
-                "pod",
-                pod.name().value(),
-                "cpu",
-                asked.cpuMillis() + "m",
-                "memory",
-                Long.toString(asked.memoryBytes()));
-    }
-
-    private void resize(Resources wanted, Limits limits) {
+    /** Asks for a size, unless something has to come first. Returns that as a clause. */
+    static Optional<String> resize(Member member, ResizePod resize, Draft draft) {
+        Sizing sizing = member.pod().flatMap(PodView::sizing).orElseThrow();
+        Limits limits = ServerConfig.limits(resize.cpu(), resize.memory());
         if (sizing.asked().equals(limits)) {
-            draft.waitUntil("the kubelet has resized " + pod.name());
-        } else if (limits.memoryBytes() < sizing.inForce().memoryBytes()
-                && !MemoryFit.fitsInto(member, limits.memoryBytes())) {
-            draft.waitUntil(member.name() + " holds less memory");
-        } else {
-            draft.act(new ResizePod(pod, wanted.cpu(), wanted.memory()));
+            return Optional.of("the kubelet has resized " + member.name());
         }
+        if (limits.memoryBytes() < sizing.inForce().memoryBytes()
+                && !MemoryFit.fitsInto(member, limits.memoryBytes())) {
+            return Optional.of(member.name() + " holds less memory");
+        }
+        draft.act(resize);
+        return Optional.empty();
     }
 
     /** Lets a server use this many bytes for data. */
@@ -190,12 +185,31 @@ final class MemberSize {
                 member.name(), member.liveId(), new TreeMap<>(Map.of("maxmemory", Long.toString(bytes)))));
     }
 
-    /** Notes on a pod how much memory the operator asks for; 0 if it has nothing to take back any more. */
-    static void noteSize(PodView pod, long bytes, Draft draft) {
-        note(pod, Map.of(Markers.RESIZED_TO, bytes == 0 ? "" : Long.toString(bytes)), draft);
+    /** Notes on a pod how much memory the operator asks for, and what the pod has of its own; 0 if there is nothing to take back. */
+    static void noteSize(PodView pod, long bytes, Situation situation, Draft draft) {
+        Optional<SizeNote> before = SizeNote.of(pod);
+        PodLimits.of(pod, InPlaceResize.wanted(pod, situation))
+                .map(limits -> new SizeNote(
+                        limits.own(),
+                        before.map(SizeNote::keptBytes).orElse(0L),
+                        before.filter(SizeNote::setBack).isPresent()))
+                .ifPresentOrElse(
+                        own -> noteSize(pod, bytes, own, draft),
+                        () -> note(pod, Map.of(Markers.RESIZED_TO, Long.toString(bytes)), draft));
     }
 
-    private static void note(PodView pod, Map<String, String> annotations, Draft draft) {
+    static void noteSize(PodView pod, long bytes, SizeNote own, Draft draft) {
+        note(
+                pod,
+                Map.of(
+                        Markers.RESIZED_TO,
+                        bytes == 0 ? "" : Long.toString(bytes),
+                        Markers.OWN_SIZE,
+                        own.text(pod.annotations().getOrDefault(Markers.RESOURCES, ""))),
+                draft);
+    }
+
+    static void note(PodView pod, Map<String, String> annotations, Draft draft) {
         draft.act(new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>(annotations)));
     }
 }

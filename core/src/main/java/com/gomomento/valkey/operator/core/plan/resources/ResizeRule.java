@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
+import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.OptionalLong;
  * Gap: a server may use more or less CPU and memory than it should.
  *
  * <p>Action: resize its pod while it runs, and its {@code maxmemory} with it. A server gets more than the spec says for as long as it
- * is copied. Where Kubernetes can't do that, RollRule replaces the pod.
+ * is copied. Where Kubernetes can't do that, or has not done it within a minute, RollRule replaces the pod.
  *
  * <p>Evidence: what the kubelet has put in force. Less memory comes only after the server holds less.
  *
@@ -78,15 +79,22 @@ public final class ResizeRule implements Rule {
         if (!changes
                 || limit.isEmpty()
                 || wanted == Long.MAX_VALUE
+                || isLeftToLimits(member, situation)
                 || situation.spec().server().directives().containsKey("maxmemory")) {
             return false;
         }
         if (noted) {
             MemberSize.setMaxmemory(member, wanted, draft);
         } else {
-            MemberSize.noteSize(pod, limit.getAsLong(), draft);
+            MemberSize.noteSize(pod, limit.getAsLong(), situation, draft);
         }
         return true;
+    }
+
+    /** True if MaxmemoryRule decides a member's {@code maxmemory}. */
+    private static boolean isLeftToLimits(Member member, Situation situation) {
+        return ShardMemory.follows(member, situation)
+                && ShardMemory.limits(member, situation).isPresent();
     }
 
     private static void apply(Member member, PodView pod, boolean changes, Situation situation, Draft draft) {
@@ -100,7 +108,7 @@ public final class ResizeRule implements Rule {
         }
         if (pod.sizing().isEmpty() || !made.get().limitsBoth()) {
             if (CopyRoom.noted(pod) > 0 && situation.inputs().hasCurrentTemplate(member)) {
-                MemberSize.noteSize(pod, 0, draft);
+                MemberSize.noteSize(pod, 0, situation, draft);
             }
             return;
         }
@@ -114,7 +122,14 @@ public final class ResizeRule implements Rule {
                 && !situation.shardOf(member).isReplacing()
                 // If only the size differs, its machine has no room for it yet, and the kubelet goes on trying.
                 && !situation.inputs().differsInSizeOnly(member)) {
-            size.keep(made.get());
+            new OwnSize(
+                            member,
+                            pod,
+                            pod.sizing().get(),
+                            ShardMemory.limits(member, situation).orElseThrow(),
+                            situation,
+                            draft)
+                    .keep();
         }
     }
 

@@ -42,6 +42,7 @@ public final class Draft {
     private final List<String> losses = new ArrayList<>();
     private final List<String> advice = new ArrayList<>();
     private final Set<NodeName> copySources = new HashSet<>();
+    private final Set<NodeName> keptEmpty = new HashSet<>();
     private final Attribution attribution = new Attribution("Planner");
     private SlotSet givenUp = SlotSet.EMPTY;
     private OptionalInt slotsToMove = OptionalInt.empty();
@@ -64,6 +65,11 @@ public final class Draft {
      * and takes a while to show is not given again before that.
      */
     public void act(Action action) {
+        Optional<NodeName> unready = receiver(action).filter(keptEmpty::contains);
+        if (unready.isPresent()) {
+            because(Reason.Kind.PROGRESS, unready.get() + " gets slots once its maxmemory fits its memory limit");
+            return;
+        }
         Instant shows = ledger.pending().get(action.key());
         if (shows != null && shows.isAfter(now)) {
             waitUntil("the last try to " + action.key() + " shows");
@@ -84,6 +90,19 @@ public final class Draft {
         }
         actions.add(action);
         attribution.asksFor(action);
+    }
+
+    /** Gives a member no slots in this plan, because clients could fill its server beyond the memory that it has. */
+    public void keepEmpty(NodeName member) {
+        keptEmpty.add(member);
+    }
+
+    private static Optional<NodeName> receiver(Action action) {
+        return switch (action) {
+            case ValkeyAction.ClaimSlots claim -> Optional.of(claim.node());
+            case ValkeyAction.MoveSlots move -> Optional.of(move.target().name());
+            default -> Optional.empty();
+        };
     }
 
     /**

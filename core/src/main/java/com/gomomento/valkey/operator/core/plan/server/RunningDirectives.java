@@ -1,9 +1,12 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
+import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -31,7 +34,10 @@ import java.util.TreeSet;
  */
 public final class RunningDirectives {
 
+    private static final String MAXMEMORY = "maxmemory";
+
     private final Directives target;
+    private final Resources resources;
     private final SortedMap<NodeName, DirectivesAnswer> answers;
     /** By name, for each member that has a pod. */
     private final Map<NodeName, Running> running = new HashMap<>();
@@ -58,6 +64,7 @@ public final class RunningDirectives {
             Templates templates,
             SortedMap<NodeName, DirectivesAnswer> answers) {
         this.target = Directives.read(ServerConfig.directives(spec));
+        this.resources = spec.server().resources();
         this.answers = answers;
         Map<String, Running> byText = new HashMap<>();
         members.forEach(member -> member.pod().ifPresent(_ -> running.put(member.name(), running(member, byText))));
@@ -157,7 +164,15 @@ public final class RunningDirectives {
                 }
             });
         }
+        if (member.pod().filter(RunningDirectives::followsLimits).isPresent()) {
+            drifted.remove(MAXMEMORY);
+        }
         return drifted;
+    }
+
+    /** True if a pod notes that its server's {@code maxmemory} follows the real limits, and so may differ from the user's. */
+    public static boolean followsLimits(PodView pod) {
+        return "true".equals(pod.annotations().get(Markers.FOLLOWS_LIMITS));
     }
 
     /** Returns how a member's server reported its directives when they came into force, as its pod notes it. */
@@ -211,7 +226,20 @@ public final class RunningDirectives {
      * they can't be set at run time.
      */
     public Optional<SortedMap<String, String>> change(Member member) {
-        return reached(member) ? Optional.empty() : of(member).change();
+        return reached(member) ? Optional.empty() : of(member).change().map(change -> withinLimit(change, member));
+    }
+
+    /** Lowers a new {@code maxmemory} to what the member's pod has room for. */
+    private SortedMap<String, String> withinLimit(SortedMap<String, String> change, Member member) {
+        SortedMap<String, String> safe = new TreeMap<>(change);
+        Optional.ofNullable(change.get(MAXMEMORY))
+                .flatMap(MemorySize::parseBytes)
+                .ifPresent(bytes -> member.pod()
+                        .flatMap(pod -> PodLimits.of(pod, resources))
+                        .map(limits -> limits.allowed(bytes))
+                        .filter(allowed -> allowed < bytes)
+                        .ifPresent(allowed -> safe.put(MAXMEMORY, Long.toString(allowed))));
+        return safe;
     }
 
     /** Returns the answer of some server to this change, if there is one with this verdict. */

@@ -4,9 +4,9 @@ import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -72,15 +72,12 @@ public final class CopyRoom {
 
     /** Returns the memory in bytes that the operator has asked for since the pod was made, as it notes it; 0 if none. */
     public static long noted(PodView pod) {
-        return Optional.ofNullable(pod.annotations().get(Markers.RESIZED_TO))
-                .filter(text -> text.matches("\\d{1,18}"))
-                .map(Long::parseLong)
-                .orElse(0L);
+        return PodLimits.noted(pod);
     }
 
     /** Returns the memory in bytes that a member's container may use now; empty if neither Kubernetes nor the pod's note says. */
     public static OptionalLong limit(Member member) {
-        return memory(member.pod().flatMap(ServerConfig::limits));
+        return memory(member.pod().flatMap(PodLimits::reliable));
     }
 
     /** Like {@link #limit(Member)}. A server whose pod is gone is taken to have what the spec says. */
@@ -99,7 +96,7 @@ public final class CopyRoom {
     private static Optional<PodView.Limits> limits(Member member, Situation situation) {
         Resources wanted = situation.spec().server().resources();
         return member.pod()
-                .flatMap(ServerConfig::limits)
+                .flatMap(PodLimits::reliable)
                 .or(() -> member.outlivesPod()
                         ? Optional.of(ServerConfig.limits(wanted.cpu(), wanted.memory()))
                         : Optional.empty());

@@ -4,10 +4,12 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import java.util.Optional;
 
 /** Tells which running pods get the CPU and memory of the spec in place, and why others must be replaced for it. */
@@ -25,7 +27,9 @@ public final class InPlaceResize {
     public static Optional<String> refusal(Member member, Situation situation) {
         return member.pod()
                 .filter(ignored -> differsInSizeOnly(member, situation))
-                .flatMap(pod -> refusal(pod, situation).or(() -> keepsMemory(member, pod, situation)));
+                .flatMap(pod -> refusal(pod, situation)
+                        .or(() -> keepsMemory(member, pod, situation))
+                        .or(() -> hasMore(pod, situation)));
     }
 
     /** A server that has evicted keys or lost them keeps most of the memory, in holes between those that stay. */
@@ -36,6 +40,16 @@ public final class InPlaceResize {
         return evicted && !MemoryFit.fitsInto(member, spec.server().resources().memoryBytes())
                 ? Optional.of("its server does not give memory back")
                 : Optional.empty();
+    }
+
+    /** The user has not asked for less memory, and a resize would take some away. A new pod may get more at admission again. */
+    private static Optional<String> hasMore(PodView pod, Situation situation) {
+        Resources wanted = wanted(pod, situation);
+        return PodLimits.of(pod, wanted)
+                .filter(limits -> limits.raised()
+                        && limits.own().memoryBytes() > wanted.memoryBytes()
+                        && wanted.memoryBytes() >= limits.made().memoryBytes())
+                .map(_ -> "somebody else has given it more memory");
     }
 
     private static boolean differsInSizeOnly(Member member, Situation situation) {
@@ -52,15 +66,14 @@ public final class InPlaceResize {
      * it.
      */
     public static Optional<String> refusal(PodView pod, String cpu, String memory, Situation situation) {
-        Optional<String> kubelet = pod.sizing()
-                .filter(sizing -> sizing.asked().equals(ServerConfig.limits(cpu, memory)))
-                .flatMap(PodView.Sizing::delay)
-                .filter(PodView.Delay::refused)
-                .map(PodView.Delay::message);
-        return kubelet.or(() -> Optional.ofNullable(
-                        situation.ledger().refusals().get(new ResizePod(pod, cpu, memory).key()))
+        if (pod.sizing().map(Sizing::asked).equals(Optional.of(ServerConfig.limits(cpu, memory)))) {
+            return ResizeTries.stuck(pod, situation);
+        }
+        ResizePod resize = new ResizePod(pod, cpu, memory);
+        return Optional.ofNullable(situation.ledger().refusals().get(resize.key()))
                 .filter(Ledger.Refusal::definite)
-                .map(Ledger.Refusal::reason));
+                .map(Ledger.Refusal::reason)
+                .or(() -> ResizeTries.overruled(resize, situation));
     }
 
     /** Returns the CPU and memory that the spec gives to the members of this pod's shard. */

@@ -27,7 +27,7 @@ public final class MemoryFit {
         for (Member member : situation.members().values()) {
             if (member.ownsSlots() && situation.shardOf(member).wanted()) {
                 MemoryUse memory = member.answer().orElseThrow().memory();
-                if (outgrows(memory, room) && !willEvict(member, situation.spec())) {
+                if (outgrows(memory, room) && !willEvict(member, situation.spec()) && !getsMore(member, situation)) {
                     return Optional.of(
                             member.name() + " holds " + mebibytes(memory.usedBytes())
                                     + ", and new nodes would have room for " + mebibytes(room)
@@ -47,6 +47,17 @@ public final class MemoryFit {
         return smaller && memory.usedBytes() > room;
     }
 
+    /**
+     * True if a member holds more only because somebody has raised its limit, and the spec asks for no less than before. New pods may
+     * get as much. {@link ShardMemory} judges each of them when it is there.
+     */
+    private static boolean getsMore(Member member, Situation situation) {
+        return ShardMemory.limits(member, situation)
+                .filter(limits ->
+                        limits.raised() && ServerConfig.maxmemory(situation.spec()) >= limits.maxmemoryAsMade())
+                .isPresent();
+    }
+
     /** The operator lowers a limit that a server has. It gives none to a server without one, unless the user sets it. */
     private static boolean willEvict(Member member, ClusterSpec spec) {
         return evicts(spec)
@@ -55,7 +66,8 @@ public final class MemoryFit {
                                 && CopyRoom.limit(member).isPresent()));
     }
 
-    static String mebibytes(long bytes) {
+    /** Returns an amount of bytes for a message, such as {@code 128 MiB}. */
+    public static String mebibytes(long bytes) {
         return Math.round((double) bytes / MEBIBYTE) + " MiB";
     }
 
@@ -83,7 +95,8 @@ public final class MemoryFit {
         return situation.live().stream()
                 .filter(member ->
                         member.ownsSlots() && situation.shardOf(member).wanted())
-                .filter(member -> outgrows(member.answer().orElseThrow().memory(), room))
+                .filter(member ->
+                        outgrows(member.answer().orElseThrow().memory(), room) && !getsMore(member, situation))
                 .findFirst()
                 .map(member -> member.name() + " holds no more than new nodes may");
     }

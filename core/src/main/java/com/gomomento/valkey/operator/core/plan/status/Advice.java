@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
+import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +33,11 @@ public final class Advice {
                 .flatMap(Member::version)
                 .flatMap(runs -> LastWords.wrongVersion(runs, server.version()))
                 .ifPresent(sentences::add);
-        if (!server.resources().limitsMemory()) {
+        if (!server.resources().limitsMemory() && !allHaveLimits(situation)) {
             sentences.add(
                     "resources.memory is not set, so a machine that runs out of memory evicts these pods first, with their data");
         }
-        if (ServerConfig.maxmemory(situation.spec()) == Long.MAX_VALUE) {
+        if (ServerConfig.maxmemory(situation.spec()) == Long.MAX_VALUE && !allHaveLimits(situation)) {
             sentences.add("without maxmemory, no key is evicted and autoscaling rests");
         }
         if (Syntax.isUntested(server.version())) {
@@ -63,6 +64,15 @@ public final class Advice {
                 ? Optional.empty()
                 : Optional.of(new ClusterStatus.Condition(
                         "NeedsAttention", true, "Configuration", String.join("; ", sentences)));
+    }
+
+    /** True if all pods have a memory limit, for example from a LimitRange. */
+    private static boolean allHaveLimits(Situation situation) {
+        List<Member> members = situation.members().values().stream()
+                .filter(member -> !member.lost() && member.pod().isPresent())
+                .toList();
+        return !members.isEmpty()
+                && members.stream().allMatch(member -> CopyRoom.limit(member).isPresent());
     }
 
     /** Notes directives that harm the cluster, and those that have no effect. */

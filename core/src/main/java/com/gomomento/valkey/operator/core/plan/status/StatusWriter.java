@@ -57,9 +57,12 @@ public final class StatusWriter {
                         message,
                         DataLoss.of(situation, draft),
                         situation.deaths().memoryKills().message(),
-                        MemoryRisk.warning(situation.spec()),
+                        SizeConditions.loweredMaxmemory(situation).or(() -> MemoryRisk.warning(situation.spec())),
                         Stream.concat(
-                                        Stream.of(CertificateExpiry.of(situation), Advice.of(situation, draft))
+                                        Stream.of(
+                                                        CertificateExpiry.of(situation),
+                                                        Advice.of(situation, draft),
+                                                        SizeConditions.of(situation))
                                                 .flatMap(Optional::stream),
                                         MachineConditions.of(situation, state, reasons).stream())
                                 .toList()),

@@ -199,7 +199,9 @@ public final class Goal {
         if (!pod.pod().template().equals(ServerConfig.template(spec))) {
             return Optional.of("pod " + pod.key().name() + " was created from outdated inputs");
         }
-        SortedMap<String, String> expected = spec.server().directives();
+        SortedMap<String, String> expected = new TreeMap<>(spec.server().directives());
+        // PodSize checks it against the real limits.
+        expected.remove("maxmemory");
         return runsWith(pod, expected)
                 ? Optional.empty()
                 : Optional.of("the server in pod " + pod.key().name() + " does not run with " + expected

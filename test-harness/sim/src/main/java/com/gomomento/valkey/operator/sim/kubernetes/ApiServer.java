@@ -27,6 +27,8 @@ public final class ApiServer {
 
     final Nodes nodes = new Nodes();
 
+    private final Admission admission = new Admission(this);
+
     private static final long COLLECT_AT_LEAST_MILLIS = 20;
     private static final long COLLECT_AT_MOST_MILLIS = 2_000;
     private static final int COLLECTED_GRACE_SECONDS = 30;
@@ -94,6 +96,11 @@ public final class ApiServer {
         podQuota = most;
     }
 
+    /** Returns those who set the limits of pods beside the operator. At first they change nothing. */
+    public Admission admission() {
+        return admission;
+    }
+
     /** Sets what this Kubernetes can do for running pods. At first it can do everything. */
     public void resizing(Resizing other) {
         resizing = other;
@@ -137,7 +144,7 @@ public final class ApiServer {
                 owner,
                 timeline.now().truncatedTo(ChronoUnit.SECONDS),
                 Optional.empty(),
-                content);
+                admission.admit(key, "uid-" + uids, content));
         if (key.kind() == Kind.CLUSTER) {
             clusterUids.add(made.uid());
         }
@@ -193,6 +200,10 @@ public final class ApiServer {
      * @param version the version that the pod must have
      */
     public Reply resize(ObjectKey key, long version, Limits limits) {
+        return resizeTo(key, version, admission.admitResize(key, limits));
+    }
+
+    Reply resizeTo(ObjectKey key, long version, Limits limits) {
         Stored there = objects.get(key);
         if (resizing == Resizing.UNKNOWN || there == null) {
             return new Reply.NotFound("the server could not find the requested resource");
@@ -202,6 +213,9 @@ public final class ApiServer {
             return new Reply.Invalid(
                     "spec.containers[0].resources.limits[memory]: Forbidden: memory limits cannot be decreased"
                             + " unless resizePolicy is RestartContainer");
+        }
+        if (version == there.version() && !limits.equals(there.pod().limits())) {
+            admission.resized(there);
         }
         return update(
                 key, Optional.empty(), OptionalLong.of(version), content -> ((Content.Pod) content).resized(limits));

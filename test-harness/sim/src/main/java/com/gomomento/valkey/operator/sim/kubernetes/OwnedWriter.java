@@ -73,7 +73,12 @@ final class OwnedWriter {
             fetch(key);
             return new ActionResult.AlreadyDone();
         }
-        return written(key, () -> reply);
+        ActionResult result = written(key, () -> reply);
+        // Admission may have put the old size back, so that nothing has changed.
+        return reply instanceof Reply.Found(Stored pod)
+                        && (pod.version() != version || !pod.pod().limits().equals(limits))
+                ? new ActionResult.Applied()
+                : result;
     }
 
     /** Sends a write. Nothing had to be done if the object still has the version that was known before. */

@@ -28,7 +28,11 @@ public final class Resizes {
         /** Within 40 seconds. */
         LATE,
         /** Machines are too small for every resize that asks for more memory. */
-        NEVER
+        NEVER,
+        /** Page caches fill all containers, so kubelets report an error for each resize that asks for less memory. */
+        NO_SHRINKING,
+        /** Kubelets neither resize pods nor say why. */
+        MUTE
     }
 
     Resizes(Machines machines, ApiServer api, Timeline timeline, Dice dice, Containers containers) {
@@ -60,10 +64,11 @@ public final class Resizes {
             return;
         }
         Limits asked = pod.pod().limits();
-        Optional<Delay> delay = machines.hears(container.get())
+        boolean hears = machines.hears(container.get()) && pace != Pace.MUTE;
+        Optional<Delay> delay = hears
                 ? delay(container.get(), pod.pod().state().inForce().orElse(asked), asked)
                 : pod.pod().state().delay();
-        boolean done = delay.isEmpty() && machines.hears(container.get());
+        boolean done = delay.isEmpty() && hears;
         machines.setState(pod, state -> done ? state.sized(asked) : state.delayed(delay));
         api.get(pod.key()).filter(now -> now.uid().equals(pod.uid())).ifPresent(this::heard);
     }
@@ -78,7 +83,7 @@ public final class Resizes {
             return Optional.of(
                     new Delay(true, "Node didn't have enough resource: memory, requested: " + asked.memoryBytes()));
         }
-        return containers.resize(container.ip(), asked)
+        return (more >= 0 || pace != Pace.NO_SHRINKING) && containers.resize(container.ip(), asked)
                 ? Optional.empty()
                 : Optional.of(new Delay(
                         false, "attempting to set pod memory limit (" + asked.memoryBytes() + ") below current usage"));

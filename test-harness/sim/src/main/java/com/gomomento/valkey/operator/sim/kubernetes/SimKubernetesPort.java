@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -39,6 +40,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final Dice dice;
     private final ApiClient client;
     private final Nodes nodes;
+    private final Admission admission;
 
     /** Creates the port for the operator process with this {@code life}. */
     public SimKubernetesPort(
@@ -52,6 +54,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.mirror = mirror;
         this.dice = dice;
         this.nodes = api.nodes;
+        this.admission = api.admission();
         this.client = new ApiClient(api, timeline, dice.split(), weather, life, writes);
         this.runner = new ActionRunner(client, mirror);
     }
@@ -174,7 +177,7 @@ public final class SimKubernetesPort implements KubernetesPort {
                 node.status());
     }
 
-    private static PodView pod(Stored stored) {
+    private PodView pod(Stored stored) {
         Content.Pod pod = stored.pod();
         Content.PodState state = pod.state();
         return new PodView(
@@ -195,7 +198,9 @@ public final class SimKubernetesPort implements KubernetesPort {
                 state.exit(),
                 pod.labels(),
                 pod.annotations(),
-                state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())));
+                state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())),
+                List.of(),
+                PodDetails.NONE.withLimits(pod.limits()).withAsCreated(admission.isAsCreated(stored)));
     }
 
     private Optional<Content> own(ObjectKey key, String uid) {

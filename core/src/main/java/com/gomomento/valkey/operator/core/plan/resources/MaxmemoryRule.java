@@ -1,0 +1,89 @@
+package com.gomomento.valkey.operator.core.plan.resources;
+
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
+import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gap: somebody else has set a pod's memory limit, and {@code maxmemory} does not fit it.
+ *
+ * <p>Action: set {@code maxmemory} on all servers of the shard to what its smallest pod has room for. A server gets no slots before it
+ * has that value.
+ *
+ * <p>Evidence: the limits in the pod's spec and status, without what the pod has borrowed for a full sync.
+ *
+ * <p>Guard: the node id.
+ *
+ * <p>Invariants: S20.
+ */
+public final class MaxmemoryRule implements Rule {
+
+    @Override
+    public void apply(Situation situation, Draft draft) {
+        List<Member> following = situation.live().stream()
+                .filter(member -> ShardMemory.follows(member, situation))
+                .toList();
+        if (following.isEmpty()) {
+            return;
+        }
+        boolean mayShrink = situation.basis() == Situation.Basis.DECLARED
+                && MemoryFit.lack(situation).isEmpty();
+        for (Member member : following) {
+            ShardMemory.limits(member, situation).ifPresent(limits -> {
+                long ofSpec = ServerConfig.maxmemory(situation.spec());
+                long allowed = ShardMemory.maxmemory(member, situation);
+                // A server holds less before its pod shrinks or is replaced by a smaller one.
+                boolean shrinks = mayShrink && limits.usersMaxmemory().isEmpty() && ofSpec < limits.maxmemoryAsMade();
+                set(member, shrinks ? Math.min(allowed, ofSpec) : allowed, situation, draft);
+            });
+            if (ShardMemory.isTooSmall(member, situation)) {
+                tellTooSmall(member, situation, draft);
+            }
+        }
+    }
+
+    private static void set(Member member, long wanted, Situation situation, Draft draft) {
+        PodView pod = member.pod().orElseThrow();
+        Shard shard = situation.shardOf(member);
+        long present = ShardMemory.present(member);
+        boolean follows =
+                present != wanted || ShardMemory.differs(shard, situation) || !ShardMemory.isComplete(shard, situation);
+        if (follows != RunningDirectives.followsLimits(pod)) {
+            MemberSize.note(pod, Map.of(Markers.FOLLOWS_LIMITS, follows ? "true" : ""), draft);
+        }
+        if (present > wanted) {
+            draft.keepEmpty(member.name());
+        }
+        // While a new value of the user is on its way, the pod still notes the old one.
+        boolean changes = situation
+                .inputs()
+                .directives()
+                .written(member)
+                .filter(written -> written.doubtful().contains("maxmemory"))
+                .isPresent();
+        if (present > wanted || (present < wanted && !changes)) {
+            MemberSize.setMaxmemory(member, wanted == Long.MAX_VALUE ? 0 : wanted, draft);
+        }
+    }
+
+    private static void tellTooSmall(Member member, Situation situation, Draft draft) {
+        Member owner = situation.shardOf(member).owner().orElseThrow();
+        long limit = ShardMemory.limits(member, situation).orElseThrow().own().memoryBytes();
+        draft.because(
+                Reason.Kind.BLOCKED,
+                "pod " + member.name() + " has a memory limit of " + MemoryFit.mebibytes(limit)
+                        + ", which is too small for the data of " + owner.name()
+                        + ", so it gets no copy; raise resources.memory, or change what sets its limit and delete the pod");
+    }
+}

@@ -1,0 +1,111 @@
+package com.gomomento.valkey.operator.core.plan.situation;
+
+import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.model.MemoryBudget;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
+import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How much data the servers of a shard may hold if their pods have other memory limits than the operator asked for. A replica ignores
+ * its own {@code maxmemory} and holds all that its primary has. So the smallest pod of a shard decides for all.
+ */
+public final class ShardMemory {
+
+    private ShardMemory() {}
+
+    /** Returns the limits of a member's pod; empty if it has no pod that notes what it was made with. */
+    public static Optional<PodLimits> limits(Member member, Situation situation) {
+        return member.pod().flatMap(pod -> PodLimits.of(pod, InPlaceResize.wanted(pod, situation)));
+    }
+
+    /** True if somebody else has set the memory limit of a pod in this shard. */
+    public static boolean differs(Shard shard, Situation situation) {
+        return running(shard)
+                .flatMap(member -> limits(member, situation).stream())
+                .anyMatch(limits -> limits.lowered() || limits.raised());
+    }
+
+    private static Stream<Member> running(Shard shard) {
+        return shard.standing().stream().filter(member -> member.live() || member.silent());
+    }
+
+    /** True if the real limits decide a member's {@code maxmemory}, or have done so and it is yet to get that of the spec back. */
+    public static boolean follows(Member member, Situation situation) {
+        return member.pod().filter(RunningDirectives::followsLimits).isPresent()
+                || differs(situation.shardOf(member), situation);
+    }
+
+    /** True if a shard has as many live members as the spec asks for, so that the size of each pod is known. */
+    public static boolean isComplete(Shard shard, Situation situation) {
+        return shard.live().size() >= situation.spec().membersPerShard();
+    }
+
+    /** Returns the {@code maxmemory} in bytes that the pods of its shard allow a live member; {@link Long#MAX_VALUE} for none. */
+    public static long maxmemory(Member member, Situation situation) {
+        Shard shard = situation.shardOf(member);
+        long smallest = running(shard)
+                .filter(mate -> mate.is(member) || !isTooSmall(mate, situation))
+                .flatMap(mate -> limits(mate, situation).stream())
+                .mapToLong(PodLimits::maxmemory)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        // A pod that is missing may come back as small as it was.
+        return isComplete(shard, situation)
+                ? smallest
+                : Math.min(
+                        smallest,
+                        shard.live().stream()
+                                .mapToLong(ShardMemory::present)
+                                .max()
+                                .orElse(smallest));
+    }
+
+    /** Returns the {@code maxmemory} in bytes that a live member has; {@link Long#MAX_VALUE} for none. */
+    public static long present(Member member) {
+        long bytes = member.answer().orElseThrow().memory().maxBytes();
+        return bytes == 0 ? Long.MAX_VALUE : bytes;
+    }
+
+    /**
+     * True if a new member has no room for the data of its shard, and the primary may not evict keys to make it fit. Such a member holds
+     * nothing, so it must not make the primary refuse writes.
+     */
+    public static boolean isTooSmall(Member member, Situation situation) {
+        return member.follows().isEmpty()
+                && member.record().status().lifecycle() == Lifecycle.JOINING
+                && !MemoryFit.evicts(situation.spec())
+                && situation
+                        .shardOf(member)
+                        .owner()
+                        .filter(owner -> !owner.is(member) && outgrows(owner, member, situation))
+                        .isPresent();
+    }
+
+    private static boolean outgrows(Member owner, Member member, Situation situation) {
+        long used = owner.answer().orElseThrow().memory().usedBytes();
+        return limits(member, situation)
+                .filter(limits -> limits.own().memoryBytes() > 0)
+                .filter(limits -> used > limits.maxmemory()
+                        && (present(owner) > limits.maxmemory()
+                                || used
+                                        > MemoryBudget.largestMaxmemory(
+                                                limits.own().memoryBytes())))
+                .isPresent();
+    }
+
+    /** Returns what has to come before a member can hold all that its primary has or may get, as a clause. */
+    public static Optional<String> obstacle(Member member, Member lead, Situation situation) {
+        boolean waits = follows(lead, situation)
+                && (outgrows(lead, member, situation)
+                        || limits(member, situation)
+                                .filter(limits -> present(lead) > limits.maxmemory()
+                                        && limits(lead, situation).isPresent())
+                                .isPresent());
+        return waits
+                ? Optional.of("the data of " + lead.name() + " fits into the memory limit of " + member.name())
+                : Optional.empty();
+    }
+}

@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult.Unknown;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +46,7 @@ final class ActionExecutor {
 
     private final Connections connections;
     private final Introduction introduction;
-    private final SlotMover keyByKey;
+    private final SlotMover slots;
     private final FunctionCopy functions;
     private final GlideValkeyPort.Settings settings;
 
@@ -54,7 +55,7 @@ final class ActionExecutor {
         this.settings = settings;
         this.introduction = new Introduction(this, fanOut, settings);
         this.functions = new FunctionCopy(this);
-        this.keyByKey = new SlotMover(this, new Lanes(this, connections, fanOut, settings));
+        this.slots = new SlotMover(this, new Lanes(this, connections, fanOut, settings), functions);
     }
 
     /** The state of a node before it is changed. */
@@ -103,11 +104,7 @@ final class ActionExecutor {
                 tell(seen, List.of("CLUSTER", "REPLICATE", replicate.primary().value()));
             case ValkeyAction.Forget forget -> forget(seen, forget);
             case ValkeyAction.Failover failover -> tell(seen, failover(failover.mode()));
-            case ValkeyAction.MoveSlots move ->
-                functions.before(move, seen, targets).orElseGet(() -> switch (move.method()) {
-                    case ATOMIC -> tell(seen, migrate(move));
-                    case KEY_BY_KEY -> keyByKey.run(seen, targets, move);
-                });
+            case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move, () -> tell(seen, migrate(move)));
             case ValkeyAction.CloseSlots close -> close(seen, close);
             case ValkeyAction.SetDirectives set -> setDirectives(seen, set);
             case ValkeyAction.BumpEpoch ignored -> tell(seen, List.of("CLUSTER", "BUMPEPOCH"));
@@ -156,9 +153,14 @@ final class ActionExecutor {
      * @throws NoAnswer if no answer came or another node answered. The commands may have been run
      */
     List<Reply> ask(Seen seen, List<List<String>> commands, Charset charset) throws NoAnswer {
+        return ask(seen, commands, charset, settings.command());
+    }
+
+    /** Like {@link #ask(Seen, List, Charset)}, for commands that have a time limit of their own. */
+    List<Reply> ask(Seen seen, List<List<String>> commands, Charset charset, Duration limit) throws NoAnswer {
         List<List<String>> all = new ArrayList<>(List.of(MYID));
         all.addAll(commands);
-        List<Reply> replies = seen.connection().ask(all, settings.command(), charset);
+        List<Reply> replies = seen.connection().ask(all, limit, charset);
         NodeId expected = seen.now().id();
         if (!replies.getFirst().equals(new Reply.Text(expected.value()))) {
             throw new NoAnswer(Unreachable.Reason.OTHER, "another node answered instead of " + expected);

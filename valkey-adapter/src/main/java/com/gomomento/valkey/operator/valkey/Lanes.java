@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
  */
 final class Lanes {
 
-    private static final int LANES = 8;
+    /** How many connections share the commands. {@link SlotKeys} uses those after them. */
+    static final int LANES = 8;
 
     private final ActionExecutor executor;
     private final Connections connections;
@@ -31,6 +32,11 @@ final class Lanes {
         this.connections = connections;
         this.fanOut = fanOut;
         this.settings = settings;
+    }
+
+    /** Returns the keys of a server that the caller has just looked at. */
+    SlotKeys keysOf(Seen node) {
+        return new SlotKeys(executor, connections, settings.command(), node);
     }
 
     /** The replies from one connection, or why they are missing. */

@@ -1,24 +1,26 @@
 package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.plan.KeySize;
+import com.gomomento.valkey.operator.core.plan.MoveCheck;
 import com.gomomento.valkey.operator.valkey.ActionExecutor.Seen;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /**
- * Moves slots key by key, as many as one call has time for. The steps are those of the cluster specification:
+ * Moves slots key by key, as many as one call has time for. The steps are those of the cluster specification, with checks between:
  *
  * <ol>
+ *   <li>Source: weigh the keys of each slot, in every database. A slot with a key that can't move is not opened.
  *   <li>Target: {@code SETSLOT IMPORTING}. Source: {@code SETSLOT MIGRATING}. From now on the source creates no keys in
  *       the slot, and redirects clients that ask for missing ones.
- *   <li>Source: {@code GETKEYSINSLOT} and {@code MIGRATE} until no key is left.
+ *   <li>Source: {@code MIGRATE} in every database until no key is left.
+ *   <li>Count what the target has got, and what the source still has in any database.
  *   <li>Target: {@code SETSLOT NODE}, which makes it the owner. Then the same on the source.
  * </ol>
  *
@@ -26,40 +28,33 @@ import java.util.concurrent.TimeUnit;
  */
 final class SlotMove {
 
-    /** The charset for keys. They are bytes, and it turns each byte into one character. */
-    private static final Charset BYTES = StandardCharsets.ISO_8859_1;
-
     private static final Duration LONGEST_CALL = Duration.ofMillis(1500);
     private static final int SLOTS_AT_A_TIME = 64;
-    private static final int MOST_KEYS = 256;
 
     /**
-     * A {@code MIGRATE} blocks the source for all clients. If one takes longer than this, the next moves fewer keys.
+     * How many keys are weighed before slots are opened. A server lists a slot only from its beginning, so the further keys of a
+     * fuller slot are weighed when their turn comes.
      */
-    private static final long LONG_BATCH_MILLIS = 50;
-
-    /** How long the source waits for the target without progress, for several keys. */
-    private static final int BATCH_TIMEOUT_MILLIS = 500;
-
-    /**
-     * The same for a single key, which may be big. It is shorter than the default {@code cluster-node-timeout} of 5 s.
-     * Otherwise the other nodes would mark the blocked source as failed.
-     */
-    private static final int KEY_TIMEOUT_MILLIS = 3000;
+    private static final int WEIGHED_AHEAD = 10_000;
 
     private final ActionExecutor executor;
     private final Lanes lanes;
+    private final MoveEnds ends;
+    private final MoveCheck check;
     private final Seen source;
     private final Seen target;
+    private final SlotKeys onSource;
+    private final SlotKeys onTarget;
     private final long end = System.nanoTime() + LONGEST_CALL.toNanos();
 
-    /**
-     * How many keys to move next. The size of keys is unknown, so the first key goes alone. The time it takes decides
-     * how many follow.
-     */
-    private int keysAtATime = 1;
-
     private boolean begun;
+    private boolean advanced;
+
+    /** Why the first slot that stays with the source does so. */
+    private Optional<String> held = Optional.empty();
+
+    /** Whether an open slot can't be finished. Then no further one is opened, because it might fare the same. */
+    private boolean stuck;
 
     /**
      * Creates a move; {@link #run} starts it.
@@ -67,14 +62,18 @@ final class SlotMove {
      * @param source the slots' owner, which the caller has just looked at
      * @param target the new owner, which the caller has just looked at
      */
-    SlotMove(ActionExecutor executor, Lanes lanes, Seen source, Seen target) {
+    SlotMove(ActionExecutor executor, Lanes lanes, MoveCheck check, Seen source, Seen target) {
         this.executor = executor;
         this.lanes = lanes;
+        this.ends = new MoveEnds(executor);
+        this.check = check;
         this.source = source;
         this.target = target;
+        this.onSource = lanes.keysOf(source);
+        this.onTarget = lanes.keysOf(target);
     }
 
-    /** Thrown if a server refuses a command. */
+    /** Thrown if a server refuses a command, or if the move must not go on. */
     static final class Stopped extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -89,32 +88,25 @@ final class SlotMove {
         }
     }
 
-    /** The login that {@code MIGRATE} uses at the target. */
-    private record Login(List<String> words, String secret) {}
-
     /** True if something was changed or may have been. */
     boolean begun() {
         return begun;
     }
 
-    /** Moves as many of {@code slots} as the time allows. */
-    void run(SlotSet slots) throws NoAnswer, Stopped {
-        SlotSet owned = source.now().self().slots();
-        SlotSet given = target.now().self().slots();
-        SlotSet rest = slots.and(owned.plus(open(source.now(), target.now().id(), true)));
-        if (rest.isEmpty()) {
-            return;
-        }
-        Login login = login();
-        while (!rest.isEmpty() && isTimeLeft()) {
-            SlotSet some = rest.first(SLOTS_AT_A_TIME);
-            move(some, given, login);
-            rest = rest.minus(some);
-        }
+    /** True if a slot was opened or given away, or a key has moved. */
+    boolean advanced() {
+        return advanced;
     }
 
-    private boolean isTimeLeft() {
-        return System.nanoTime() < end;
+    /** Returns why some slot stays with the source. */
+    Optional<String> held() {
+        return held;
+    }
+
+    /** Returns those of these slots that are open between two servers, on either side. */
+    static SlotSet open(SlotSet slots, Seen source, Seen target) {
+        return slots.and(open(source.now(), target.now().id(), true)
+                .plus(open(target.now(), source.now().id(), false)));
     }
 
     private static SlotSet open(Reachable node, NodeId peer, boolean outgoing) {
@@ -124,21 +116,74 @@ final class SlotMove {
                 .toList());
     }
 
-    /** Reads the login from the source's own configuration. It is the one that replicas use at their primary. */
-    private Login login() throws NoAnswer, Stopped {
-        List<List<String>> questions =
-                List.of(List.of("CONFIG", "GET", "primaryuser"), List.of("CONFIG", "GET", "primaryauth"));
-        List<String> values = new ArrayList<>();
-        for (Reply reply : executor.ask(source, questions, BYTES)) {
-            List<String> pair = texts(reply);
-            values.add(pair.size() == 2 ? pair.getLast() : "");
+    /** Moves as many of {@code slots} as the time allows, the open ones first. */
+    void run(SlotSet slots) throws NoAnswer, Stopped {
+        SlotSet rest = slots.and(
+                source.now().self().slots().plus(open(source.now(), target.now().id(), true)));
+        if (rest.isEmpty()) {
+            return;
         }
-        String user = values.get(0);
-        String secret = values.get(1);
-        if (secret.isEmpty()) {
-            return new Login(List.of(), "");
+        KeySender sender = new KeySender(executor, onSource, check, source, target, this::isTimeLeft);
+        SlotSet open = open(rest, source, target);
+        SlotSet closed = rest.minus(open);
+        while (!open.isEmpty() && goesOn()) {
+            SlotSet some = open.first(SLOTS_AT_A_TIME);
+            move(some, sender);
+            open = open.minus(some);
         }
-        return new Login(user.isEmpty() ? List.of("AUTH", secret) : List.of("AUTH2", user, secret), secret);
+        while (!closed.isEmpty() && !stuck && goesOn()) {
+            SlotSet some = next(closed);
+            SlotSet movable = movable(some);
+            if (!movable.isEmpty()) {
+                advanced = true;
+                move(movable, sender);
+            }
+            closed = closed.minus(some);
+        }
+    }
+
+    private boolean isTimeLeft() {
+        return System.nanoTime() < end;
+    }
+
+    /** A call that has neither achieved nor found anything goes on, or a slow server would never get anywhere. */
+    private boolean goesOn() {
+        return isTimeLeft() || (!advanced && held.isEmpty());
+    }
+
+    /** Returns the first of these slots, and as many more as can be weighed ahead. */
+    private SlotSet next(SlotSet slots) throws NoAnswer, Stopped {
+        SlotSet most = slots.first(SLOTS_AT_A_TIME);
+        SortedMap<Integer, Long> totals = onSource.totals(most);
+        long keys = 0;
+        int count = 0;
+        for (int slot : numbers(most)) {
+            keys += totals.getOrDefault(slot, 0L);
+            if (count > 0 && keys > WEIGHED_AHEAD) {
+                break;
+            }
+            count++;
+        }
+        return most.first(count);
+    }
+
+    /** Returns those of these slots in which no key is seen that can't move. */
+    private SlotSet movable(SlotSet slots) throws NoAnswer, Stopped {
+        SlotSet movable = slots;
+        for (int database : ends.databases(source)) {
+            for (int slot : onSource.counts(database, numbers(slots)).keySet()) {
+                List<KeySize> sizes = onSource.weigh(onSource.list(slot, database, WEIGHED_AHEAD));
+                Optional<String> refusal = check.lackOf(database)
+                        .or(() -> sizes.stream()
+                                .flatMap(size -> check.refusal(size).stream())
+                                .findFirst());
+                if (refusal.isPresent()) {
+                    held = held.or(() -> refusal);
+                    movable = movable.minus(SlotSet.of(slot));
+                }
+            }
+        }
+        return movable;
     }
 
     /**
@@ -147,27 +192,45 @@ final class SlotMove {
      * <p>As long as the source has a key, it serves that key. A copy of it at the target is left over from an
      * interrupted {@code MIGRATE} and is replaced.
      *
-     * <p>A slot is only given away after the source has counted no keys in it. A source that learns of a new owner
-     * would delete its remaining keys.
+     * <p>A slot is only given away after the source has counted no keys in it, in any database. A source that learns of a new
+     * owner would delete its remaining keys.
      */
-    private void move(SlotSet slots, SlotSet given, Login login) throws NoAnswer, Stopped {
-        SlotSet moving = slots.minus(given);
+    private void move(SlotSet slots, KeySender sender) throws NoAnswer, Stopped {
+        SlotSet moving = slots.minus(target.now().self().slots());
         SlotSet importing = open(target.now(), source.now().id(), false);
         SlotSet migrating = open(source.now(), target.now().id(), true);
+        Arrivals arrivals = new Arrivals(executor, source, target);
         begun = true;
         tell(target, setSlot(moving.minus(importing), "IMPORTING", source.now().id()));
         tell(source, setSlot(moving.minus(migrating), "MIGRATING", target.now().id()));
-        List<Integer> numbers = numbers(slots);
-        List<Reply> first =
-                executor.ask(source, numbers.stream().map(this::keysIn).toList(), BYTES);
-        for (int i = 0; i < numbers.size(); i++) {
-            // After an interrupted call, the target may already own the slot. Then its copy of a key is the newer one.
-            boolean replace = moving.contains(numbers.get(i));
-            drain(numbers.get(i), texts(first.get(i)), replace, login);
+        // Until now, clients could still write the first key of a database.
+        for (int database : ends.databases(source)) {
+            for (int slot : onSource.counts(database, numbers(slots)).keySet()) {
+                Optional<String> stays = check.lackOf(database);
+                if (stays.isEmpty()) {
+                    // After an interrupted call, the target may already own the slot. Then its copy of a key is the
+                    // newer one.
+                    stays = sender.drain(slot, database, moving.contains(slot), arrivals);
+                }
+                if (stays.isPresent() && !stuck) {
+                    stuck = true;
+                    held = stays;
+                }
+            }
         }
-        SlotSet empty = empty(slots);
+        Optional<String> loss = arrivals.loss(onTarget);
+        if (loss.isPresent()) {
+            throw new Stopped(loss.get());
+        }
+        SortedMap<Integer, Long> left = onSource.totals(slots);
+        SlotSet empty = SlotSet.union(numbers(slots).stream()
+                // The source does not count a slot that it knows to be the target's.
+                .filter(slot -> left.containsKey(slot) ? left.get(slot) == 0 : !moving.contains(slot))
+                .map(SlotSet::of)
+                .toList());
         tell(target, setSlot(empty.and(moving), "NODE", target.now().id()));
         tell(source, setSlot(empty, "NODE", target.now().id()));
+        advanced |= sender.sentAny() || !empty.isEmpty();
     }
 
     private static List<Integer> numbers(SlotSet slots) {
@@ -194,76 +257,8 @@ final class SlotMove {
         }
     }
 
-    /**
-     * Moves the keys of a slot until none is left or the time is up.
-     *
-     * <p>If a batch times out but the target answers, its keys are sent again at once, one by one. Otherwise a copy
-     * could stay at the target. If a client then deletes the key at the source, it would come back. The copy can't
-     * safely be deleted later, because a client may have written the key again at the target.
-     */
-    private void drain(int slot, List<String> first, boolean replace, Login login) throws NoAnswer, Stopped {
-        List<String> keys = first;
-        while (!keys.isEmpty() && isTimeLeft()) {
-            List<String> some = keys.subList(0, Math.min(keysAtATime, keys.size()));
-            long start = System.nanoTime();
-            List<Reply> replies = executor.ask(source, List.of(migrate(some, replace, login), keysIn(slot)), BYTES);
-            long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-            if (replies.getFirst() instanceof Reply.Refusal refusal) {
-                boolean timedOut = refusal.hasCode("IOERR");
-                if (!timedOut || some.size() == 1 || !(executor.look(target.target()) instanceof Seen)) {
-                    throw new Stopped("moving keys of slot " + slot + ": "
-                            + (login.secret().isEmpty()
-                                    ? refusal.words()
-                                    : ServerWords.redact(refusal.words(), SecretText.of(login.secret()))));
-                }
-                keysAtATime = 1;
-            } else {
-                keysAtATime = tookMillis > LONG_BATCH_MILLIS
-                        ? Math.max(1, keysAtATime / 2)
-                        : Math.min(MOST_KEYS, keysAtATime * 2);
-            }
-            keys = texts(replies.getLast());
-        }
-    }
-
-    private List<String> keysIn(int slot) {
-        return List.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(keysAtATime));
-    }
-
-    private List<String> migrate(List<String> keys, boolean replace, Login login) {
-        int timeoutMillis = keys.size() == 1 ? KEY_TIMEOUT_MILLIS : BATCH_TIMEOUT_MILLIS;
-        List<String> command = new ArrayList<>(List.of(
-                "MIGRATE",
-                target.target().ip(),
-                Integer.toString(target.target().port()),
-                "",
-                "0",
-                Integer.toString(timeoutMillis)));
-        if (replace) {
-            command.add("REPLACE");
-        }
-        command.addAll(login.words());
-        command.add("KEYS");
-        command.addAll(keys);
-        return List.copyOf(command);
-    }
-
-    private SlotSet empty(SlotSet slots) throws NoAnswer, Stopped {
-        List<Integer> numbers = numbers(slots);
-        List<List<String>> questions = numbers.stream()
-                .map(slot -> List.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)))
-                .toList();
-        List<Reply> counts = executor.ask(source, questions, BYTES);
-        SlotSet empty = SlotSet.EMPTY;
-        for (int i = 0; i < numbers.size(); i++) {
-            if (texts(counts.get(i)).equals(List.of("0"))) {
-                empty = empty.plus(SlotSet.of(numbers.get(i)));
-            }
-        }
-        return empty;
-    }
-
-    private static List<String> texts(Reply reply) throws Stopped {
+    /** Returns all values of a reply, also those of arrays within. */
+    static List<String> texts(Reply reply) throws Stopped {
         return switch (reply) {
             case Reply.Text text -> List.of(text.value());
             case Reply.Items items -> {
@@ -275,5 +270,20 @@ final class SlotMove {
             }
             case Reply.Refusal refusal -> throw new Stopped(refusal.words());
         };
+    }
+
+    /** Returns a reply that is a single value. */
+    static String text(Reply reply) throws Stopped {
+        return String.join(" ", texts(reply));
+    }
+
+    /** Returns a reply that is a number of 0 or more. */
+    static long number(Reply reply) throws Stopped {
+        String text = text(reply);
+        try {
+            return Math.max(0, Long.parseLong(text));
+        } catch (NumberFormatException e) {
+            throw new Stopped("a server answered \"" + KeySize.printable(text) + "\" instead of a number");
+        }
     }
 }

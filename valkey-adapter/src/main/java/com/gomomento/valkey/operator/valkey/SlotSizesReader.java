@@ -55,7 +55,7 @@ final class SlotSizesReader {
     }
 
     /** Reads one entry: the slot, and a list in which names and counts alternate. */
-    private static void count(Reply entry, SortedMap<Integer, Long> keys) throws MalformedReply {
+    static void count(Reply entry, SortedMap<Integer, Long> keys) throws MalformedReply {
         if (entry instanceof Reply.Items(List<Reply> parts)
                 && parts.size() == 2
                 && parts.get(0) instanceof Reply.Text(String slot)

@@ -31,12 +31,14 @@ public final class AccessFile {
 
     /**
      * What the operator needs: to read and shape the topology, read the state, set directives, keep users, copy functions to
-     * new shards, and move keys on servers without atomic slot migration. Only that last command touches keys, so only it may.
+     * other shards, and move keys of any database without atomic slot migration. It may ask how large a key is, but not what it
+     * holds.
      */
     private static final String OPERATOR_RIGHTS =
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
                     + " +config|set +acl|setuser +acl|deluser +client|kill"
-                    + " +function|dump +function|restore (~* +migrate)";
+                    + " +function|dump +function|restore +function|list +function|load +select"
+                    + " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
 
     /**
      * What one member needs on another: to follow it, and to write the keys of slots that move there. All of {@code cluster} has

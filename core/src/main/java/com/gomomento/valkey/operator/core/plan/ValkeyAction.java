@@ -174,15 +174,17 @@ public sealed interface ValkeyAction extends Action {
      *
      * <p>{@link Method#ATOMIC} only starts a job, which the source's report shows from then on. {@link Method#KEY_BY_KEY} moves
      * as much as fits into the time of one command, and is repeated until no slot is left. If it stops half way, the report shows
-     * open slots.
+     * open slots. It moves the keys of every database, and leaves a slot with the source if {@link MoveCheck} refuses one of them.
      *
      * @param node the node that owns the slots
      * @param nodeId its id
      * @param target the node that is to own them
      * @param slots the slots to move
      * @param method how they move
+     * @param limits decide which keys are too large to move key by key
      */
-    record MoveSlots(NodeName node, NodeId nodeId, Peer target, SlotSet slots, Method method) implements ValkeyAction {
+    record MoveSlots(NodeName node, NodeId nodeId, Peer target, SlotSet slots, Method method, MoveLimits limits)
+            implements ValkeyAction {
 
         /** How slots move. */
         public enum Method {
@@ -198,9 +200,19 @@ public sealed interface ValkeyAction extends Action {
             Check.that(!nodeId.equals(target.nodeId()), "node " + nodeId + " can't receive its own slots");
         }
 
+        /** Moves slots between servers whose limits are not known. */
+        public MoveSlots(NodeName node, NodeId nodeId, Peer target, SlotSet slots, Method method) {
+            this(node, nodeId, target, slots, method, MoveLimits.NONE);
+        }
+
         @Override
         public String key() {
-            return "move slots from " + node + " to " + target.name();
+            return keysFrom(node) + target.name();
+        }
+
+        /** Returns how the {@link #key()} of every move from this node begins. */
+        public static String keysFrom(NodeName node) {
+            return "move slots from " + node + " to ";
         }
     }
 

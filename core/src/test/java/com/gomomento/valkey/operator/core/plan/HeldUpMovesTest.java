@@ -165,6 +165,25 @@ class HeldUpMovesTest {
             assertThat(triesAgainAfter(1)).isTrue();
         }
 
+        /** With a single slot left, each try is the same. A server whose log is full shows the same failures each time. */
+        @Test
+        void isTriedSeldomOnceThereIsNothingLeftToHalve() {
+            told(Collections.nCopies(14, "failed").toArray(String[]::new));
+            for (int round = 0; round < 2; round++) {
+                assertThat(triesAgainAfter(0)).isFalse();
+                assertThat(triesAgainAfter(239)).isFalse();
+                assertThat(triesAgainAfter(1)).isTrue();
+            }
+        }
+
+        /** Only the target has the module, so the source agrees to the move, and the target ends it. */
+        @Test
+        void goesOnKeyByKeyIfAModuleRefusesIt() {
+            from.migrations =
+                    List.of(told(true, "The module json does not support atomic slot migrations.", 1, "failed"));
+            assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);
+        }
+
         /** While clients write much, the fewer slots there are in a move, the likelier it is to get through. */
         @Test
         void isTriedWithHalfOfTheSlotsAndThenWithMoreAgain() {

@@ -256,40 +256,11 @@ class OpenSlotsTest {
         assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
     }
 
-    /** Only the first is looked into when a slot's keys are counted; the others would go with the slot. */
+    /** The executor moves the keys of every database, so no number of them is a reason to leave slots open. */
     @Test
-    void whereAClusterHasSeveralDatabasesNobodyMovesKeysOneByOne() {
-        Scene scene = Scene.active(2, 0);
-        open(scene.node(0, 0), scene.node(1, 0).id, true);
-        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).hasSize(1);
-
-        scene.directives.put("cluster-databases", "16");
-        Plan plan = scene.plan();
-        assertThat(actions(plan, ValkeyAction.MoveSlots.class)).isEmpty();
-        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("end the move with the tool"));
-    }
-
-    /** The roll that gives them more waits for the move. */
-    @Test
-    void keysOfServersWithOneDatabaseAreMovedThoughMoreDatabasesAreWished() {
-        scene.nodes.forEach(node -> node.directives = Optional.of(""));
-        scene.directives.put("cluster-databases", "16");
-        open(source, target.id, true);
-        isMove(only(scene.plan(), ValkeyAction.MoveSlots.class), source, target, two);
-    }
-
-    @Test
-    void serversBefore9HaveOneDatabaseWhateverTheyWereToldToHave() {
-        scene.nodes.forEach(node -> node.version = "8.1.1");
-        scene.directives.put("cluster-databases", "16");
-        open(source, target.id, true);
-        isMove(only(scene.plan(), ValkeyAction.MoveSlots.class), source, target, two);
-    }
-
-    @Test
-    void keysOfServersWithSeveralDatabasesStayThoughOneIsWished() {
+    void openSlotsOfServersWithSeveralDatabasesAreFinished() {
         scene.nodes.forEach(node -> node.directives = Optional.of("cluster-databases 16\n"));
         open(source, target.id, true);
-        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
+        isMove(only(scene.plan(), ValkeyAction.MoveSlots.class), source, target, two);
     }
 }

@@ -75,8 +75,10 @@ class SlotsIT extends RealServers {
         MoveSlots move = cluster.moving(source, target, slot, ATOMIC);
         MoveSlots other = cluster.moving(source, target, SlotSet.share(0, 3).minus(slot), ATOMIC);
         rejected(cluster.run(cluster.moving(source, target, SlotSet.ALL, ATOMIC)), "does not own slots");
-        target.freeze();
+        // The target is asked before the move, so it can only stop answering afterwards.
+        source.call("CONFIG", "SET", "rdb-key-save-delay", "3000000");
         assertThat(cluster.run(move)).isInstanceOf(Applied.class);
+        target.freeze();
         assertThat(cluster.report(source).migrations())
                 .extracting(SlotMigration::active)
                 .containsExactly(true);
@@ -100,6 +102,7 @@ class SlotsIT extends RealServers {
                         .filter(line -> line.health() != Health.OK)
                         .isPresent());
         rejected(cluster.run(other), "as a healthy primary");
+        source.call("CONFIG", "SET", "rdb-key-save-delay", "0");
         target.start();
         Eventually.holds("the move", LIMIT, () -> cluster.run(move) instanceof AlreadyDone);
         cluster.awaitFormed(3);

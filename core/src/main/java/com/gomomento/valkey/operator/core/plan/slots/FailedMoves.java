@@ -25,8 +25,17 @@ import java.util.stream.Stream;
  */
 public final class FailedMoves {
 
-    /** The longest pause between two tries. */
+    /** The longest pause between two tries, as long as each has fewer slots than the one before. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
+    /** After this many failures a move has a single slot, so the next try is the same. Each costs the source a fork. */
+    private static final int HALVINGS = 12;
+
+    /** The longest pause between two tries that are the same. */
+    private static final Duration MAX_DELAY_OF_SAME = Duration.ofMinutes(30);
+
+    /** A server may be set to list no more moves than this. From then on, a further failure does not raise their count. */
+    private static final int SHORTEST_LOG = 10;
 
     /** This many failures in a row don't pass by themselves. */
     static final int NO_ACCIDENT = 3;
@@ -44,7 +53,7 @@ public final class FailedMoves {
     static boolean mustWait(Member source, Member target, Situation situation, Draft draft) {
         int count = inARow(source, target.liveId());
         Instant noticed = noticed(source, target.liveId(), count, situation);
-        if (count == 0 || noticed.plus(RECENT).isBefore(situation.now())) {
+        if (count == 0 || noticed.plus(pause(count)).plus(RECENT).isBefore(situation.now())) {
             return false;
         }
         if (count >= NO_ACCIDENT) {
@@ -70,12 +79,23 @@ public final class FailedMoves {
                 count,
                 "error",
                 why);
-        Instant due = noticed.plus(Backoff.after(count, Duration.ofSeconds(1), MAX_DELAY));
+        Instant due = noticed.plus(pause(count));
         if (due.isAfter(situation.now())) {
             draft.wakeBy(due);
             return true;
         }
         return false;
+    }
+
+    private static Duration pause(int count) {
+        return count <= HALVINGS
+                ? Backoff.after(count, Duration.ofSeconds(1), MAX_DELAY)
+                : Backoff.after(count - HALVINGS + 1, MAX_DELAY, MAX_DELAY_OF_SAME);
+    }
+
+    /** Returns why the last move between two nodes failed, if it did. */
+    static Optional<String> lastFailure(Member source, Member target) {
+        return inARow(source, target.liveId()) == 0 ? Optional.empty() : Optional.of(why(source, target));
     }
 
     /**
@@ -103,8 +123,13 @@ public final class FailedMoves {
             migrations(source).map(SlotMigration::target).distinct().forEach(target -> {
                 int count = inARow(source, target);
                 if (count > 0) {
-                    setbacks.put(
-                            key(source, target), new Ledger.Setback(count, noticed(source, target, count, situation)));
+                    Instant noticed = noticed(source, target, count, situation);
+                    // This step tries again, and the next one may not see that it did. So the next pause begins now.
+                    boolean again = count >= SHORTEST_LOG
+                            && !situation.cluster().moving().contains(source.liveId())
+                            && !situation.cluster().moving().contains(target)
+                            && !noticed.plus(pause(count)).isAfter(situation.now());
+                    setbacks.put(key(source, target), new Ledger.Setback(count, again ? situation.now() : noticed));
                 }
             });
         }

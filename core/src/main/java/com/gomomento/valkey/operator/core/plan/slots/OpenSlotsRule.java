@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * Gap: slots are open, because a move key by key has stopped half way.
  *
  * <p>Action: finish it, to the target or the present primary of its shard. If every copy of the other side is gone, close the
- * slots.
+ * slots. Note on the pods if a move has harmed clients, so that it is not repeated unchanged.
  *
  * <p>Evidence: a node says that its slots are open. Both shards have live owners, and the target serves clients.
  *
@@ -32,6 +32,7 @@ public final class OpenSlotsRule implements Rule {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        HarmfulMoves.note(situation, draft);
         SlotSet openOnPrimaries = SlotSet.union(situation.live().stream()
                 .filter(OpenSlotsRule::isPrimary)
                 .flatMap(member -> member.self().orElseThrow().openSlots().stream())
@@ -119,17 +120,8 @@ public final class OpenSlotsRule implements Rule {
         if (source.is(target)) {
             return;
         }
-        Action move = new ValkeyAction.MoveSlots(
-                source.name(), source.liveId(), target.asPeer(), slots, ValkeyAction.MoveSlots.Method.KEY_BY_KEY);
-        if (draft.actions().contains(move)) {
-            return;
-        }
-        if (hasDatabases(source, situation)) {
-            draft.because(
-                    Reason.Kind.BLOCKED,
-                    slots.size() + " open slots stay between " + source.name() + " and " + target.name()
-                            + ": keys move one by one out of database 0 alone, and the rest would be lost;"
-                            + " end the move with the tool that has begun it");
+        Action move = HarmfulMoves.move(source, target, slots, situation);
+        if (draft.actions().contains(move) || HarmfulMoves.mustWait(source, situation, draft)) {
             return;
         }
         if (!target.serves()) {
@@ -143,22 +135,6 @@ public final class OpenSlotsRule implements Rule {
                 Reason.Kind.PROGRESS,
                 "moving " + slots.size() + " open slots from " + source.name() + " to " + target.name());
         draft.act(move);
-    }
-
-    /**
-     * True if keys may lie in other databases than the first. Since 9.0 a cluster can have several. The spec does not tell: a
-     * server keeps the databases that it was started with.
-     */
-    private static boolean hasDatabases(Member source, Situation situation) {
-        boolean canHave = source.version().filter(runs -> runs.major() < 9).isEmpty();
-        return canHave
-                && situation
-                        .inputs()
-                        .directives()
-                        .written(source)
-                        .map(running -> running.values().getOrDefault("cluster-databases", "1"))
-                        .filter(databases -> !databases.equals("1"))
-                        .isPresent();
     }
 
     private static boolean isPrimary(Member member) {

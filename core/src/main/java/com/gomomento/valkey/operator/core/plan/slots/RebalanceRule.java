@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots.Method;
@@ -99,7 +100,9 @@ public final class RebalanceRule implements Rule {
         } else {
             draft.because(Reason.Kind.PROGRESS, progress + "; the next move begins", obstacle);
         }
-        draft.wakeWithin(!underWay && situation.isStuck() ? BLOCKED_POLL : POLL);
+        // Slots that are open but don't move wait for a person.
+        boolean flowing = draft.beginsMove() || underWay(situation) > 0;
+        draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
     }
 
     /** Starts each move that can begin now. Returns what the first of the others waits for, unless users were told already. */
@@ -160,11 +163,15 @@ public final class RebalanceRule implements Rule {
         }
         Member source = from.member().get();
         Member target = to.member().get();
-        boolean failed = FailedMoves.mustWait(source, target, situation, draft);
-        if (older(target, source)) {
+        Method method = method(source, target, situation);
+        boolean failed = method == Method.ATOMIC
+                ? FailedMoves.mustWait(source, target, situation, draft)
+                : HarmfulMoves.mustWait(source, situation, draft);
+        boolean stopped = HarmfulMoves.hasStopped(source, situation, draft);
+        if (stopped || older(target, source)) {
             draft.slotsWaitForPods();
         }
-        if (failed) {
+        if (failed || stopped) {
             return Optional.empty();
         }
         Optional<String> obstacle = obstacle(from, to, source, target, situation, busy);
@@ -194,19 +201,22 @@ public final class RebalanceRule implements Rule {
                             + " or replaced: without its vote the others would stop serving");
             return Optional.empty();
         }
-        if (method(source, target, situation) == Method.ATOMIC
-                && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
+        if (method == Method.ATOMIC && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory to be copied");
         }
-        busy.add(source.liveId());
-        busy.add(target.liveId());
-        ValkeyAction next = new ValkeyAction.MoveSlots(
-                source.name(), source.liveId(), target.asPeer(), slots, method(source, target, situation));
-        if (Optional.ofNullable(situation.ledger().refusals().get(next.key()))
-                .filter(refusal -> refusal.times() >= FailedMoves.NO_ACCIDENT)
-                .isPresent()) {
+        ValkeyAction next = method == Method.ATOMIC
+                ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)
+                : HarmfulMoves.move(source, target, slots, situation);
+        Optional<Ledger.Refusal> refusal =
+                Optional.ofNullable(situation.ledger().refusals().get(next.key()));
+        if (refusal.filter(last -> last.times() >= FailedMoves.NO_ACCIDENT).isPresent()) {
             draft.slotsWaitForPods();
+        }
+        // While a refused move waits for its next try, both ends may take part in others.
+        if (refusal.filter(last -> last.definite() && last.retryAt().isAfter(situation.now()))
+                .isEmpty()) {
+            busy.addAll(List.of(source.liveId(), target.liveId()));
         }
         draft.act(next);
         return Optional.empty();
@@ -335,8 +345,13 @@ public final class RebalanceRule implements Rule {
     /** A server refuses atomic moves if it has a module that has not opted in, and says so only when it is asked for one. */
     private static Method method(Member source, Member target, Situation situation) {
         boolean modules = situation.spec().server().directives().containsKey("loadmodule")
-                || situation.ledger().refusals().values().stream()
-                        .anyMatch(refusal -> refusal.reason().contains("support atomic slot migration"));
+                || Stream.of(source, target)
+                        .flatMap(end -> situation.inputs().directives().written(end).stream())
+                        .anyMatch(running -> running.values().containsKey("loadmodule"))
+                || Stream.concat(
+                                situation.ledger().refusals().values().stream().map(Ledger.Refusal::reason),
+                                FailedMoves.lastFailure(source, target).stream())
+                        .anyMatch(words -> words.contains("support atomic slot migration"));
         boolean atomic = atomic(source) && atomic(target) && !modules;
         return atomic ? Method.ATOMIC : Method.KEY_BY_KEY;
     }

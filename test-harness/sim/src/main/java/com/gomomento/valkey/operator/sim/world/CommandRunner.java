@@ -66,12 +66,7 @@ final class CommandRunner {
             case ValkeyAction.Replicate replicate -> result(server.replicate(replicate.primary()));
             case ValkeyAction.Forget forget -> forget(server, forget);
             case ValkeyAction.Failover failover -> result(server.failover(mode(failover.mode())));
-            case ValkeyAction.MoveSlots move ->
-                switch (move.method()) {
-                    case ATOMIC ->
-                        result(server.migrateSlots(move.slots(), move.target().nodeId()));
-                    case KEY_BY_KEY -> moveKeyByKey(server, move);
-                };
+            case ValkeyAction.MoveSlots move -> moveSlots(server, move);
             case ValkeyAction.SetDirectives set -> setDirectives(server, set);
             case ValkeyAction.BumpEpoch _ -> result(server.bumpEpoch());
             case ValkeyAction.CloseSlots close -> close(server, close, seen);
@@ -95,9 +90,9 @@ final class CommandRunner {
         return result(server.addSlots(slots));
     }
 
-    private ActionResult moveKeyByKey(Server server, ValkeyAction.MoveSlots move) {
+    private ActionResult moveSlots(Server server, ValkeyAction.MoveSlots move) {
         return network.at(move.target().ip())
-                .map(target -> new SlotMover(server, target, goesOn).run(move))
+                .map(target -> new SlotMover(network, server, target, goesOn).run(move))
                 .orElse(new ActionResult.Rejected(move.target().name() + " does not answer"));
     }
 
@@ -129,7 +124,7 @@ final class CommandRunner {
         };
     }
 
-    private static ActionResult result(Reply reply) {
+    static ActionResult result(Reply reply) {
         return switch (reply.kind()) {
             case OK -> new ActionResult.Applied();
             case SILENCE, PAUSED -> new ActionResult.Unknown("no answer within 2 s");

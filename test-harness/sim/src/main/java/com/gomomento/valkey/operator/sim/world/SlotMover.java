@@ -1,22 +1,29 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.KeySize;
+import com.gomomento.valkey.operator.core.plan.MoveCheck;
+import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.sim.valkey.LargeKeys;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
- * Moves slots key by key during one call, in the same steps as the real adapter. For some slots at a time:
+ * Checks both ends of a move as the real adapter does. Then it starts an atomic migration, or moves some slots at a time key by key:
  *
  * <ol>
+ *   <li>Leave out the slots with a key that is too large.
  *   <li>Open the slots, first on the target.
  *   <li>Send the keys.
  *   <li>Assign the slots without keys to the target, first on the target.
@@ -30,6 +37,7 @@ final class SlotMover {
     private static final int KEYS_AT_A_TIME = 16;
     private static final int BATCHES_A_CALL = 12;
 
+    private final ValkeyNetwork network;
     private final Server source;
     private final Server target;
     private final BooleanSupplier goesOn;
@@ -40,7 +48,8 @@ final class SlotMover {
      *
      * @param goesOn lets the time of one round trip pass; returns false if the call is cut off there
      */
-    SlotMover(Server source, Server target, BooleanSupplier goesOn) {
+    SlotMover(ValkeyNetwork network, Server source, Server target, BooleanSupplier goesOn) {
+        this.network = network;
         this.source = source;
         this.target = target;
         this.goesOn = goesOn;
@@ -55,18 +64,35 @@ final class SlotMover {
         if (Guards.checkBothEnds(action, from, to) instanceof Guards.No(String reason)) {
             return new ActionResult.Rejected(reason);
         }
+        if (action.method() == MoveSlots.Method.ATOMIC) {
+            return CommandRunner.result(
+                    source.migrateSlots(action.slots(), action.target().nodeId()));
+        }
         SlotSet own = from.self().slots();
         SlotSet given = to.self().slots();
         SlotSet rest = action.slots().and(own.plus(open(source, target.id(), true)));
+        MoveCheck check = new MoveCheck(
+                LargeKeys.end(action.node(), source),
+                LargeKeys.end(action.target().name(), target),
+                action.limits());
+        Optional<String> held = Optional.empty();
+        for (KeySize key : LargeKeys.of(source)) {
+            if (rest.contains(key.slot()) && check.refusal(key).isPresent()) {
+                held = check.refusal(key);
+                rest = rest.minus(SlotSet.of(key.slot()));
+            }
+        }
         for (int batch = 0; batch < BATCHES_A_CALL && !rest.isEmpty(); batch++) {
             SlotSet some = rest.first(SLOTS_AT_A_TIME);
-            Optional<String> trouble = move(some, given);
+            Optional<String> trouble = move(some, given, action.node());
             if (trouble.isPresent()) {
                 return begun ? new ActionResult.Unknown(trouble.get()) : new ActionResult.Rejected(trouble.get());
             }
             rest = rest.minus(some);
         }
-        return begun ? new ActionResult.Applied() : new ActionResult.AlreadyDone();
+        return begun
+                ? new ActionResult.Applied()
+                : held.<ActionResult>map(ActionResult.Rejected::new).orElseGet(ActionResult.AlreadyDone::new);
     }
 
     private static SlotSet open(Server server, NodeId peer, boolean outgoing) {
@@ -77,15 +103,25 @@ final class SlotMover {
     }
 
     /** Moves some slots. Returns the problem that stopped the move, or empty. */
-    private Optional<String> move(SlotSet slots, SlotSet given) {
+    private Optional<String> move(SlotSet slots, SlotSet given, NodeName name) {
         SlotSet moving = slots.minus(given);
         SlotSet importing = moving.minus(open(target, source.id(), false));
         SlotSet migrating = moving.minus(open(source, target.id(), true));
         begun = true;
         return each(importing, slot -> target.setSlotImporting(slot, source.id()))
                 .or(() -> each(migrating, slot -> source.setSlotMigrating(slot, target.id())))
+                .or(() -> block(slots, name))
                 .or(() -> each(slots, this::drain))
                 .or(() -> give(slots, moving));
+    }
+
+    /** A large key that the check has let through blocks the source. Returns what the real adapter then says. */
+    private Optional<String> block(SlotSet slots, NodeName name) {
+        Optional<KeySize> large = LargeKeys.of(source).stream()
+                .filter(key -> slots.contains(key.slot()))
+                .findFirst();
+        large.ifPresent(_ -> LargeKeys.block(network, source));
+        return large.map(key -> MoveHarm.blocked(key, name, LargeKeys.PAUSE, "no answer"));
     }
 
     private Reply drain(int slot) {

@@ -1,0 +1,86 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What the planner knows about a move key by key, and the two servers can't tell. {@link MoveCheck} judges keys by it. */
+public final class MoveLimits {
+
+    /** Nothing is known: each server is taken to have a whole CPU, and no limit of memory. */
+    public static final MoveLimits NONE = new MoveLimits(1000, 0, Optional.empty(), Optional.empty());
+
+    private final long cpuMillis;
+    private final long memoryBytes;
+    private final Optional<Duration> nodeTimeout;
+    private final Optional<KeySize> harmful;
+
+    private MoveLimits(long cpuMillis, long memoryBytes, Optional<Duration> nodeTimeout, Optional<KeySize> harmful) {
+        Check.atLeast("thousandths of a CPU", 1, cpuMillis);
+        Check.atLeast("memory", 0, memoryBytes);
+        this.cpuMillis = cpuMillis;
+        this.memoryBytes = memoryBytes;
+        this.nodeTimeout = nodeTimeout;
+        this.harmful = harmful;
+    }
+
+    /** Returns a copy for containers with this many thousandths of a CPU, 1 or more. */
+    public MoveLimits withCpu(long millis) {
+        return new MoveLimits(millis, memoryBytes, nodeTimeout, harmful);
+    }
+
+    /** Returns a copy for containers with this many bytes of memory; 0 is no limit. */
+    public MoveLimits withMemory(long bytes) {
+        return new MoveLimits(cpuMillis, bytes, nodeTimeout, harmful);
+    }
+
+    /** Returns a copy with the shortest {@code cluster-node-timeout} of all members. Any of them may call a node failed. */
+    public MoveLimits withNodeTimeout(Duration shortest) {
+        return new MoveLimits(cpuMillis, memoryBytes, Optional.of(shortest), harmful);
+    }
+
+    /** Returns a copy that names a key which has blocked its server before, so that it is not sent again. */
+    public MoveLimits withHarmful(KeySize key) {
+        return new MoveLimits(cpuMillis, memoryBytes, nodeTimeout, Optional.of(key));
+    }
+
+    /** Returns the thousandths of a CPU that each container has at least. */
+    public long cpuMillis() {
+        return cpuMillis;
+    }
+
+    /** Returns the bytes of memory that each container has at least; 0 if there is no limit. */
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** Returns the shortest {@code cluster-node-timeout} of all members, if it is known. */
+    public Optional<Duration> nodeTimeout() {
+        return nodeTimeout;
+    }
+
+    /** Returns the key that has blocked its server before, if there is one. */
+    public Optional<KeySize> harmful() {
+        return harmful;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof MoveLimits that
+                && cpuMillis == that.cpuMillis
+                && memoryBytes == that.memoryBytes
+                && nodeTimeout.equals(that.nodeTimeout)
+                && harmful.equals(that.harmful);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(cpuMillis, memoryBytes, nodeTimeout, harmful);
+    }
+
+    @Override
+    public String toString() {
+        return "MoveLimits[" + cpuMillis + "m," + memoryBytes + "," + nodeTimeout + "," + harmful + "]";
+    }
+}

@@ -1,0 +1,119 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.Plans.actions;
+import static com.gomomento.valkey.operator.core.plan.Plans.only;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.MarkPod;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A move key by key that has harmed clients is not repeated unchanged, not even by an operator that has just started. */
+class HarmfulMovesTest {
+
+    private static final KeySize LARGE = new KeySize(9000, 0, "large", 50 << 20, 0);
+    private static final KeySize SMALL = new KeySize(9000, 0, "small", 1024, 0);
+
+    private final Scene scene = Scene.active(2, 1);
+    private final SceneNode source = scene.node(1, 0);
+    private final SceneNode target = scene.node(0, 0);
+
+    @BeforeEach
+    void drain() {
+        scene.version = "8.1.1";
+        scene.nodes.forEach(node -> node.version = "8.1.1");
+        scene.shards = 1;
+    }
+
+    private static void annotate(SceneNode node, Map<String, String> more) {
+        SortedMap<String, String> all = new TreeMap<>(node.pod().orElseThrow().annotations());
+        all.putAll(more);
+        node.annotations = Optional.of(all);
+    }
+
+    /** The move fails, the next step notes that on the pods, and then the operator is restarted. Returns the plan of that step. */
+    private Plan fails(String reason) {
+        Ledger.Refusal refusal = new Ledger.Refusal(reason, false, 1, scene.now.plusSeconds(2));
+        scene.ledger = scene.planAndRemember()
+                .ledger()
+                .withResults(Map.of(MoveSlots.keysFrom(source.name) + target.name, refusal), Map.of(), Map.of());
+        Plan plan = scene.plan();
+        List<MarkPod> notes = actions(plan, MarkPod.class).stream()
+                .filter(mark -> mark.annotations().containsKey(MoveHarm.ANNOTATION))
+                .toList();
+        assertThat(notes).extracting(MarkPod::name).containsExactlyInAnyOrder(source.name, scene.node(1, 1).name);
+        notes.forEach(mark -> annotate(scene.node(mark.name()), mark.annotations()));
+        scene.ledger = Ledger.EMPTY;
+        return plan;
+    }
+
+    private void blocks(KeySize key) {
+        fails(MoveHarm.blocked(key, source.name, Duration.ofSeconds(4), "IOERR"));
+    }
+
+    private Plan after(int seconds) {
+        scene.now = scene.now.plusSeconds(seconds);
+        return scene.plan();
+    }
+
+    private Optional<KeySize> heldAfter(int seconds) {
+        return only(after(seconds), MoveSlots.class).limits().harmful();
+    }
+
+    @Test
+    void aLargeKeyIsHeldUntilAllMembersAllowMoreTime() {
+        blocks(LARGE);
+        assertThat(heldAfter(86_400)).contains(LARGE);
+        scene.directives.put("cluster-node-timeout", "20000");
+        Map<String, String> set = Map.of(Markers.DIRECTIVES, "cluster-node-timeout 20000\n");
+        annotate(source, set);
+        assertThat(heldAfter(0)).contains(LARGE);
+        annotate(scene.node(1, 1), set);
+        assertThat(heldAfter(0)).isEmpty();
+    }
+
+    @Test
+    void aSmallKeyIsHeldAfterTheThirdTime() {
+        blocks(SMALL);
+        assertThat(heldAfter(10)).isEmpty();
+        blocks(SMALL);
+        assertThat(heldAfter(10)).isEmpty();
+        blocks(SMALL);
+        assertThat(heldAfter(10)).contains(SMALL);
+    }
+
+    @Test
+    void eachHarmDoublesThePause() {
+        for (int pause = 1; pause <= 512; pause *= 2) {
+            fails(MoveHarm.unreached(source.name, target.name, Duration.ofSeconds(3)));
+            Plan waiting = after(pause + 1);
+            assertThat(actions(waiting, MoveSlots.class)).isEmpty();
+            assertThat(waiting.status().message()).contains("no keys leave " + source.name, "allow connections");
+            assertThat(heldAfter(1)).isEmpty();
+        }
+    }
+
+    @Test
+    void missingKeysAreToldAsALossAndStopTheResharding() {
+        String missing = MoveHarm.missing(3, 40, source.name, target.name);
+        assertThat(fails(missing).status().loss().orElseThrow()).contains(missing);
+        Plan later = after(86_400);
+        assertThat(actions(later, MoveSlots.class)).isEmpty();
+        assertThat(later.status().message()).contains("resharding has stopped, because " + missing);
+        scene.nodes.forEach(node -> node.annotations = Optional.empty());
+        assertThat(heldAfter(0)).isEmpty();
+    }
+
+    @Test
+    void aSpoiledNoteHoldsNothing() {
+        annotate(source, Map.of(MoveHarm.ANNOTATION, "at=1,count=0,held=true,cpu=0,memory=0,timeout=0: x"));
+        assertThat(heldAfter(0)).isEmpty();
+    }
+}

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.MoveCheck;
 import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.valkey.ActionExecutor.Seen;
-import com.gomomento.valkey.operator.valkey.SlotKeys.Key;
+import com.gomomento.valkey.operator.valkey.SlotKeys.SlotKey;
 import com.gomomento.valkey.operator.valkey.SlotMove.Stopped;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,9 +91,9 @@ final class KeySender {
         Optional<String> stays = Optional.empty();
         boolean more = true;
         while (more && hasTime()) {
-            List<Key> listed = keys.list(slot, database, MOST_KEYS);
+            List<SlotKey> listed = keys.list(slot, database, MOST_KEYS);
             List<KeySize> sizes = keys.weigh(listed);
-            List<Key> movable = new ArrayList<>();
+            List<SlotKey> movable = new ArrayList<>();
             for (int i = 0; i < listed.size(); i++) {
                 Optional<String> refusal = check.refusal(sizes.get(i));
                 if (refusal.isEmpty()) {
@@ -123,10 +123,10 @@ final class KeySender {
      * the target. If a client then deletes the key at the source, it would come back. The copy can't safely be deleted later,
      * because a client may have written the key again at the target.
      */
-    private Optional<String> send(List<Key> all, boolean replace, Arrivals arrivals) throws NoAnswer, Stopped {
+    private Optional<String> send(List<SlotKey> all, boolean replace, Arrivals arrivals) throws NoAnswer, Stopped {
         int done = 0;
         while (done < all.size() && hasTime()) {
-            List<Key> some = batch(all.subList(done, all.size()));
+            List<SlotKey> some = batch(all.subList(done, all.size()));
             KeySize first = keys.weigh(some).getFirst();
             long start = System.nanoTime();
             Reply reply = migrate(some, first, replace);
@@ -159,8 +159,8 @@ final class KeySender {
     }
 
     /** Returns the first of these keys, and as many more as are quick to send. */
-    private List<Key> batch(List<Key> rest) throws NoAnswer, Stopped {
-        List<Key> most = rest.subList(0, Math.min(alone > 0 ? 1 : keysAtATime, rest.size()));
+    private List<SlotKey> batch(List<SlotKey> rest) throws NoAnswer, Stopped {
+        List<SlotKey> most = rest.subList(0, Math.min(alone > 0 ? 1 : keysAtATime, rest.size()));
         Duration pause = Duration.ZERO;
         int count = 0;
         for (KeySize size : keys.weigh(most)) {
@@ -198,7 +198,7 @@ final class KeySender {
                 : ServerWords.redact(refusal.words(), SecretText.of(login.secret()));
     }
 
-    private Reply migrate(List<Key> some, KeySize first, boolean replace) throws NoAnswer, Stopped {
+    private Reply migrate(List<SlotKey> some, KeySize first, boolean replace) throws NoAnswer, Stopped {
         Duration timeout = check.timeout(first);
         List<String> command = new ArrayList<>(List.of(
                 "MIGRATE",

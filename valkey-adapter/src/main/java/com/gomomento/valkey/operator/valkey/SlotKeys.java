@@ -49,7 +49,7 @@ final class SlotKeys {
     private final Seen server;
 
     /** What is known of the keys that were weighed last. Older ones are forgotten, because names may be long. */
-    private final Map<Key, KeySize> sizes = new HashMap<>();
+    private final Map<SlotKey, KeySize> sizes = new HashMap<>();
 
     private long rememberedBytes;
 
@@ -58,7 +58,7 @@ final class SlotKeys {
      *
      * @param name one character for each byte
      */
-    record Key(int slot, int database, String name) {}
+    record SlotKey(int slot, int database, String name) {}
 
     SlotKeys(ActionExecutor executor, Connections connections, Duration limit, Seen server) {
         this.executor = executor;
@@ -112,12 +112,12 @@ final class SlotKeys {
     }
 
     /** Returns up to {@code most} keys of a slot; fewer if their names are too long for one answer. */
-    List<Key> list(int slot, int database, int most) throws NoAnswer, Stopped {
+    List<SlotKey> list(int slot, int database, int most) throws NoAnswer, Stopped {
         List<String> question = List.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most));
         long start = System.nanoTime();
         try {
             return SlotMove.texts(ask(database, List.of(question), limit).getFirst()).stream()
-                    .map(name -> new Key(slot, database, name))
+                    .map(name -> new SlotKey(slot, database, name))
                     .toList();
         } catch (NoAnswer e) {
             if (System.nanoTime() - start >= limit.toNanos()) {
@@ -132,14 +132,15 @@ final class SlotKeys {
     }
 
     /** Returns the size of each key, in the same order. A key that is gone has none. */
-    List<KeySize> weigh(List<Key> keys) throws NoAnswer, Stopped {
+    List<KeySize> weigh(List<SlotKey> keys) throws NoAnswer, Stopped {
         if (rememberedBytes > 4 << 20) {
             sizes.clear();
             rememberedBytes = 0;
         }
-        List<Key> unknown = keys.stream().filter(key -> !sizes.containsKey(key)).toList();
+        List<SlotKey> unknown =
+                keys.stream().filter(key -> !sizes.containsKey(key)).toList();
         for (int from = 0; from < unknown.size(); from += WEIGHED_AT_A_TIME) {
-            List<Key> some = unknown.subList(from, Math.min(unknown.size(), from + WEIGHED_AT_A_TIME));
+            List<SlotKey> some = unknown.subList(from, Math.min(unknown.size(), from + WEIGHED_AT_A_TIME));
             List<Reply> replies = ask(
                     some.getFirst().database(),
                     some.stream()
@@ -147,7 +148,7 @@ final class SlotKeys {
                             .toList(),
                     limit);
             for (int i = 0; i < some.size(); i++) {
-                Key key = some.get(i);
+                SlotKey key = some.get(i);
                 long bytes = isGone(replies.get(i)) ? 0 : SlotMove.number(replies.get(i));
                 sizes.put(
                         key,
@@ -163,7 +164,7 @@ final class SlotKeys {
         return keys.stream().map(sizes::get).toList();
     }
 
-    private long elements(Key key, long bytes) throws NoAnswer, Stopped {
+    private long elements(SlotKey key, long bytes) throws NoAnswer, Stopped {
         if (bytes < WORTH_COUNTING) {
             return bytes / ELEMENT_BYTES;
         }

@@ -39,7 +39,8 @@ import java.util.stream.Stream;
  * <p>Evidence: both ends serve clients, all views agree on their slots, and neither shard is changing its primary. The data fits
  * into the target. The other primaries keep a majority.
  *
- * <p>Guard: the source owns the slots, knows the target as healthy, and takes part in no other move.
+ * <p>Guard: the source owns the slots, knows the target as healthy, and takes part in no other move. The target has
+ * the source's databases, modules and functions. A slot with a key that would block its server for too long is not opened.
  *
  * <p>Invariants: S2, S13.
  */
@@ -205,21 +206,28 @@ public final class RebalanceRule implements Rule {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory to be copied");
         }
-        ValkeyAction next = method == Method.ATOMIC
-                ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)
-                : HarmfulMoves.move(source, target, slots, situation);
+        begin(
+                method == Method.ATOMIC
+                        ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)
+                        : HarmfulMoves.move(source, target, slots, situation),
+                situation,
+                busy,
+                draft);
+        return Optional.empty();
+    }
+
+    private static void begin(ValkeyAction.MoveSlots move, Situation situation, Set<NodeId> busy, Draft draft) {
         Optional<Ledger.Refusal> refusal =
-                Optional.ofNullable(situation.ledger().refusals().get(next.key()));
+                Optional.ofNullable(situation.ledger().refusals().get(move.key()));
         if (refusal.filter(last -> last.times() >= FailedMoves.NO_ACCIDENT).isPresent()) {
             draft.slotsWaitForPods();
         }
         // While a refused move waits for its next try, both ends may take part in others.
         if (refusal.filter(last -> last.definite() && last.retryAt().isAfter(situation.now()))
                 .isEmpty()) {
-            busy.addAll(List.of(source.liveId(), target.liveId()));
+            busy.addAll(List.of(move.nodeId(), move.target().nodeId()));
         }
-        draft.act(next);
-        return Optional.empty();
+        draft.act(move);
     }
 
     /** Returns what has to come before slots can move between two primaries, as a clause such as {@code b serves clients}. */

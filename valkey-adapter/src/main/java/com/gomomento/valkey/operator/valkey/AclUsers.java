@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,8 +26,18 @@ import java.util.stream.Stream;
 /** Reads and changes the users of running servers. */
 final class AclUsers implements UsersPort {
     private static final List<String> LIST = List.of("ACL", "LIST");
-    private static final List<List<String>> QUESTIONS =
-            List.of(LIST, List.of("CONFIG", "GET", "primaryuser", "primaryauth"));
+    private static final List<String> LOGIN = List.of("CONFIG", "GET", "primaryuser", "primaryauth");
+
+    /** A spec has at most 512 users, and their file at most 1 MiB. */
+    private static final int MOST_USERS = 4096;
+
+    private static final int MOST_RULES = 400_000;
+
+    /** For the differing lists of all servers that are asked together. */
+    private static final int MOST_CHARACTERS = 8 << 20;
+
+    /** The operator's own passwords are shorter. */
+    private static final int LONGEST_PASSWORD = 1024;
 
     /** A server answers no client while it lists its users, so it gets only this many trial users at once. */
     private static final int TRIALS_AT_ONCE = 256;
@@ -46,36 +57,89 @@ final class AclUsers implements UsersPort {
 
     @Override
     public SortedMap<NodeName, ServerUsers> list(List<Target> servers) {
-        return fanOut.byName(servers, settings.longestObservation(), this::list);
+        Lists lists = new Lists();
+        return fanOut.byName(servers, settings.longestObservation(), server -> list(server, lists));
     }
 
-    private Optional<ServerUsers> list(Target server) {
+    /** The lists of servers that are asked together. Most are equal, and those are kept once. */
+    private static final class Lists {
+        private final Map<Reply, List<Account>> read = new HashMap<>();
+        private long characters;
+
+        synchronized ServerUsers users(Reply list, Optional<SecretText> replication) throws MalformedReply {
+            if (!read.containsKey(list)) {
+                Optional<String> excess = excess(list);
+                long size = lines(list).mapToLong(String::length).sum();
+                if (excess.isPresent() || characters + size > MOST_CHARACTERS) {
+                    return ServerUsers.excessive(
+                            excess.orElse("the differing users of this cluster's nodes exceed the operator's limit of "
+                                    + (MOST_CHARACTERS >> 20) + " MiB"));
+                }
+                characters += size;
+                read.put(list, accounts(list));
+            }
+            return new ServerUsers(Objects.requireNonNull(read.get(list)), replication);
+        }
+    }
+
+    private Optional<ServerUsers> list(Target server, Lists lists) {
         try {
-            List<Reply> replies = connections.ask(server, QUESTIONS);
+            List<Reply> replies = usersAndLogin(server);
             if (replies.stream()
                     .anyMatch(reply -> reply instanceof Reply.Refusal refusal && refusal.hasCode("NOPERM"))) {
                 return Optional.of(new ServerUsers(List.of(), Optional.empty()));
             }
             SortedMap<String, String> login = ReportReader.directives(replies.getLast());
-            return Optional.of(new ServerUsers(
-                    accounts(replies.getFirst()),
+            return Optional.of(lists.users(
+                    replies.getFirst(),
                     Optional.ofNullable(login.get("primaryauth"))
-                            .filter(password ->
-                                    !password.isBlank() && InternalUsers.REPLICATION.equals(login.get("primaryuser")))
+                            .filter(password -> !password.isBlank()
+                                    && password.length() <= LONGEST_PASSWORD
+                                    && InternalUsers.REPLICATION.equals(login.get("primaryuser")))
                             .map(SecretText::of)));
-        } catch (NoAnswer | MalformedReply e) {
+        } catch (NoAnswer e) {
+            return e.oversized().map(_ -> ServerUsers.excessive(e.sentence()));
+        } catch (MalformedReply e) {
             return Optional.empty();
         }
     }
 
+    private List<Reply> usersAndLogin(Target server) throws NoAnswer {
+        try {
+            return connections.ask(server, List.of(LIST, LOGIN));
+        } catch (NoAnswer e) {
+            if (!e.oversized().equals(Optional.of("CONFIG GET"))) {
+                throw e;
+            }
+            // Such a login is not the operator's. It counts as none, and so it is set again.
+            return List.of(connections.ask(server, List.of(LIST)).getFirst(), new Reply.Items(List.of()));
+        }
+    }
+
+    /** Returns which limit a list of users exceeds. */
+    private static Optional<String> excess(Reply list) throws MalformedReply {
+        if (lines(list).count() > MOST_USERS) {
+            return Optional.of("its reply to ACL LIST exceeds the operator's limit of " + MOST_USERS + " users");
+        }
+        return lines(list)
+                                .flatMapToInt(String::chars)
+                                .filter(letter -> letter == ' ')
+                                .count()
+                        > MOST_RULES
+                ? Optional.of("its reply to ACL LIST exceeds the operator's limit of " + MOST_RULES + " rules")
+                : Optional.empty();
+    }
+
     private static List<Account> accounts(Reply reply) throws MalformedReply {
+        return lines(reply).flatMap(line -> Account.parse(line).stream()).toList();
+    }
+
+    private static Stream<String> lines(Reply reply) throws MalformedReply {
         if (!(reply instanceof Reply.Items(List<Reply> lines))) {
             throw new MalformedReply("ACL LIST did not return a list", "");
         }
         return lines.stream()
-                .flatMap(
-                        line -> line instanceof Reply.Text(String text) ? Account.parse(text).stream() : Stream.empty())
-                .toList();
+                .flatMap(line -> line instanceof Reply.Text(String text) ? Stream.of(text) : Stream.empty());
     }
 
     @Override
@@ -103,6 +167,9 @@ final class AclUsers implements UsersPort {
         commands.add(LIST);
         trials.forEach(trial -> commands.add(List.of("ACL", "DELUSER", trial.name())));
         List<Reply> replies = connections.to(server).ask(commands, settings.command());
+        if (excess(replies.get(trials.size())).isPresent()) {
+            return Map.of();
+        }
         Map<String, String> wordings = new HashMap<>();
         accounts(replies.get(trials.size()))
                 .forEach(account ->

@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +51,7 @@ final class Certificates implements TlsPort {
     }
 
     private Optional<ServedCertificate> handshake(Target server) {
-        try (TlsLink link = TlsLink.open(server, settings.observe())) {
+        try (TlsLink link = TlsLink.open(server, connections.share(server), settings.observe())) {
             List<X509Certificate> chain = link.certificates();
             return Optional.of(new ServedCertificate(
                     chain.getFirst().getSerialNumber().toString(16),
@@ -60,7 +59,9 @@ final class Certificates implements TlsPort {
                             .map(certificate -> certificate.getNotAfter().toInstant())
                             .min(Comparator.naturalOrder())
                             .orElseThrow(),
-                    ReportReader.directives(link.ask(QUESTIONS, settings.observe(), StandardCharsets.UTF_8)
+                    ReportReader.directives(connections
+                            .adopt(link, server)
+                            .ask(QUESTIONS, settings.observe())
                             .getFirst())));
         } catch (NoAnswer | MalformedReply | IOException e) {
             return Optional.empty();

@@ -4,6 +4,8 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.Shares.Good;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,17 +24,11 @@ import java.util.function.LongSupplier;
  */
 final class Connections implements AutoCloseable {
 
-    /**
-     * How many knocks may run at once. Each needs a file descriptor, and a knock at a dead machine holds it for the
-     * whole time limit. Knocks have a high limit of their own, so that a live server doesn't wait for the dead ones.
-     */
-    private static final int KNOCKS_AT_ONCE = 1024;
-
     private final GlideValkeyPort.Settings settings;
     private final LongSupplier nanoClock;
     private final Map<Address, AdminConnection> open = new ConcurrentHashMap<>();
     private final Map<ClusterKey, Set<String>> kept = new ConcurrentHashMap<>();
-    private final Semaphore knocks = new Semaphore(KNOCKS_AT_ONCE);
+    private final Shares shares = new Shares();
     private final Semaphore openings;
 
     Connections(GlideValkeyPort.Settings settings, LongSupplier nanoClock) {
@@ -81,7 +77,7 @@ final class Connections implements AutoCloseable {
 
     /**
      * Asks questions that change nothing. If an older connection gives no answer, asks once more on a new one. The
-     * server may have been restarted, which GLIDE notices late.
+     * server may have been restarted unnoticed. A reply that was too large is not asked for again.
      *
      * <p>The second attempt begins with a knock. It tells a frozen server from a missing one, and the attempt ends
      * there for both.
@@ -101,43 +97,62 @@ final class Connections implements AutoCloseable {
         try {
             return questions.ask(connection);
         } catch (NoAnswer e) {
-            if (!connection.proven()) {
+            if (!connection.proven() || e.oversized().isPresent()) {
                 throw e;
             }
             return questions.ask(to(target));
         }
     }
 
+    /** Returns the share of the namespace that has this server. */
+    Shares.Share share(Target target) {
+        return shares.of(target.ip());
+    }
+
+    /** Returns a connection over a link. It is not among the open ones yet. */
+    AdminConnection adopt(Link link, Target target) {
+        return new AdminConnection(link, target.password(), () -> share(target), nanoClock.getAsLong());
+    }
+
     private AdminConnection connect(Target target) throws NoAnswer {
-        takeTurn(knocks);
-        Optional<Unreachable> refusal;
-        try {
+        Socket socket = new Socket();
+        try (Shares.Loan _ =
+                share(target).take(Good.KNOCKS, 1, settings.observe()).orElseThrow(this::crowded)) {
             if (target.tls().isPresent()) {
-                return new AdminConnection(
-                        TlsLink.open(target, settings.observe()), target.password(), nanoClock.getAsLong());
+                return adopt(TlsLink.open(target, share(target), settings.observe()), target);
             }
-            refusal = SocketProbe.knock(target, settings.knock());
-        } finally {
-            knocks.release();
+            Optional<Unreachable> refusal = Identity.doubt(target, settings.knock())
+                    .or(() -> SocketProbe.knock(target, socket, settings.knock()));
+            if (refusal.isPresent()) {
+                throw new NoAnswer(refusal.get());
+            }
+            return adopt(withGlide(target, socket), target);
+        } catch (NoAnswer e) {
+            Link.close(socket);
+            throw e;
         }
-        if (refusal.isPresent()) {
-            throw new NoAnswer(refusal.get());
-        }
+    }
+
+    private Link withGlide(Target target, Socket loggedIn) throws NoAnswer {
         takeTurn(openings);
         try {
-            return new AdminConnection(GlideLink.open(target), target.password(), nanoClock.getAsLong());
+            return GlideLink.open(target, loggedIn);
         } finally {
             openings.release();
         }
     }
 
+    private NoAnswer crowded() {
+        return new NoAnswer(
+                Reason.OTHER,
+                "too many other connections were being opened for "
+                        + settings.observe().toMillis() + " ms");
+    }
+
     private void takeTurn(Semaphore turns) throws NoAnswer {
         try {
             if (!turns.tryAcquire(settings.observe().toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new NoAnswer(
-                        Reason.OTHER,
-                        "too many other connections were being opened for "
-                                + settings.observe().toMillis() + " ms");
+                throw crowded();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -159,6 +174,9 @@ final class Connections implements AutoCloseable {
     /** Closes the connections to those addresses that a cluster has given up since the last call. */
     void keep(ClusterKey cluster, Set<String> ips) {
         Set<String> before = ips.isEmpty() ? kept.remove(cluster) : kept.put(cluster, ips);
+        if (!ips.equals(before)) {
+            shares.assign(cluster.namespace(), before == null ? Set.of() : before, ips);
+        }
         if (before == null || ips.containsAll(before)) {
             return;
         }

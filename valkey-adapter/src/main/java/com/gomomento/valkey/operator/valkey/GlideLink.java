@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.valkey;
 
-import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -12,9 +11,12 @@ import glide.api.models.configuration.AdvancedGlideClientConfiguration;
 import glide.api.models.configuration.BackoffStrategy;
 import glide.api.models.configuration.GlideClientConfiguration;
 import glide.api.models.configuration.NodeAddress;
+import glide.api.models.configuration.ProtocolVersion;
 import glide.api.models.configuration.ServerCredentials;
 import glide.api.models.exceptions.GlideException;
 import glide.api.models.exceptions.TimeoutException;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +35,12 @@ import java.util.stream.Stream;
  * read-only mode. That mode refuses single commands that write, but not batches. So each round trip is a
  * non-transactional batch.
  *
- * <p>The connection is lazy. Otherwise creating the client would block one of GLIDE's few shared threads. A failure
- * would also leave a reconnect loop behind.
+ * <p>The client talks to a {@link Relay}, which limits the replies. Its connection is lazy. Otherwise creating the client would block one of
+ * GLIDE's few shared threads.
  */
 final class GlideLink implements Link {
 
-    /** GLIDE's limit for one attempt to connect. A knock has just shown that the server answers. */
+    /** GLIDE's limit for one attempt to connect. The relay is listening already. */
     private static final int CONNECT_MILLIS = 1000;
 
     /** One retry, after a wait of about {@code factor} ms. Without any retry, GLIDE reconnects in a tight loop. */
@@ -51,26 +53,46 @@ final class GlideLink implements Link {
     /** How long to wait beyond GLIDE's own limit, because some of its futures never complete. */
     private static final long GRACE_MILLIS = 250;
 
-    private final GlideClient client;
-    private final Target target;
+    private static final List<List<String>> PING = List.of(List.of("PING"));
 
-    private GlideLink(GlideClient client, Target target) {
+    private final GlideClient client;
+    private final Relay relay;
+    private final Target target;
+    private volatile CompletableFuture<Object[]> awaited = new CompletableFuture<>();
+    private boolean greeted;
+
+    private GlideLink(GlideClient client, Relay relay, Target target) {
         this.client = client;
+        this.relay = relay;
         this.target = target;
+        var _ = relay.ended().thenAccept(reason -> awaited.completeExceptionally(reason));
     }
 
-    /** Creates a client. It connects at the first question. */
-    static GlideLink open(Target target) throws NoAnswer {
+    /** Creates a client for a connection that is logged in. */
+    static GlideLink open(Target target, Socket loggedIn) throws NoAnswer {
+        Relay relay;
+        try {
+            relay = new Relay(loggedIn);
+        } catch (IOException e) {
+            throw NoAnswer.of(e);
+        }
+        try {
+            return open(target, relay);
+        } catch (NoAnswer | RuntimeException e) {
+            relay.close();
+            throw e;
+        }
+    }
+
+    private static GlideLink open(Target target, Relay relay) throws NoAnswer {
         GlideLibrary.await(Duration.ofMillis(CONNECT_MILLIS));
         GlideClientConfiguration configuration = GlideClientConfiguration.builder()
                 .address(NodeAddress.builder()
-                        .host(target.ip())
-                        .port(target.port())
+                        .host(relay.host())
+                        .port(relay.port())
                         .build())
-                .credentials(ServerCredentials.builder()
-                        .username(InternalUsers.OPERATOR)
-                        .password(target.password().reveal())
-                        .build())
+                .credentials(ServerCredentials.builder().password(relay.token()).build())
+                .protocol(ProtocolVersion.RESP2)
                 .libName("valkey-operator")
                 .readOnly(true)
                 .lazyConnect(true)
@@ -82,7 +104,7 @@ final class GlideLink implements Link {
                 .build();
         CompletableFuture<GlideClient> creation = GlideClient.createClient(configuration);
         try {
-            return new GlideLink(await(creation, Duration.ofMillis(CONNECT_MILLIS), target.password()), target);
+            return new GlideLink(await(creation, Duration.ofMillis(CONNECT_MILLIS), target.password()), relay, target);
         } catch (NoAnswer e) {
             closeWhenItComes(creation);
             throw e;
@@ -97,9 +119,23 @@ final class GlideLink implements Link {
         creation.thenAccept(GlideLink::closeQuietly);
     }
 
-    /** Ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */
+    /** Each round trip ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */
     @Override
-    public List<Reply> ask(List<List<String>> commands, Duration limit, Charset charset) throws NoAnswer {
+    public List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+            throws NoAnswer {
+        if (!greeted) {
+            // GLIDE sends commands of its own when it connects. Their replies must not count as those to the caller's.
+            try (Allowance greeting = allowance.forOther(PING)) {
+                exchange(PING, greeting, limit, charset);
+            }
+            greeted = true;
+        }
+        return exchange(commands, allowance, limit, charset);
+    }
+
+    private List<Reply> exchange(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+            throws NoAnswer {
+        relay.replies().chargeTo(allowance);
         Batch batch = new Batch(false).withBinaryOutput();
         commands.forEach(command -> batch.customCommand(command.stream()
                 .map(word -> GlideString.of(word.getBytes(charset)))
@@ -109,7 +145,11 @@ final class GlideLink implements Link {
                 .build();
         Object[] answers;
         try {
-            answers = await(client.exec(batch, false, options), limit, target.password());
+            awaited = client.exec(batch, false, options).copy();
+            if (!isOpen()) {
+                awaited.completeExceptionally(relay.ended().join());
+            }
+            answers = await(awaited, limit, target.password());
         } catch (GlideException e) {
             throw failure(e, target.password());
         }
@@ -128,7 +168,7 @@ final class GlideLink implements Link {
         return switch (answer) {
             case null -> new Reply.Text("");
             case GlideException refusal ->
-                new Reply.Refusal(ServerWords.redact(ServerWords.restore(message(refusal)), target.password()));
+                ServerWords.refusal(ServerWords.restore(message(refusal)), target.password());
             case Object[] array ->
                 new Reply.Items(
                         Arrays.stream(array).map(item -> reply(item, charset)).toList());
@@ -145,7 +185,7 @@ final class GlideLink implements Link {
         try {
             return future.get(limit.toMillis() + GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (java.util.concurrent.TimeoutException e) {
-            throw new NoAnswer(Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+            throw NoAnswer.late(limit);
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause(), secret);
         } catch (InterruptedException e) {
@@ -155,6 +195,9 @@ final class GlideLink implements Link {
     }
 
     private static NoAnswer failure(Throwable cause, SecretText secret) {
+        if (cause instanceof IOException ended) {
+            return NoAnswer.of(ended);
+        }
         return cause instanceof TimeoutException
                 ? new NoAnswer(Reason.TIMEOUT, "no answer in time")
                 : new NoAnswer(Reason.OTHER, ServerWords.redact(ServerWords.restore(message(cause)), secret));
@@ -166,8 +209,14 @@ final class GlideLink implements Link {
     }
 
     @Override
+    public boolean isOpen() {
+        return !relay.ended().isDone();
+    }
+
+    @Override
     public void close() {
         closeQuietly(client);
+        relay.close();
     }
 
     private static void closeQuietly(GlideClient client) {

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
@@ -20,26 +19,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 
 /**
  * Connects the core to valkey-servers, with GLIDE. Thread-safe. Every call ends within the limits in {@link Settings},
- * whatever a server does. A silent server doesn't delay the answers of others.
+ * whatever a server does, and its replies have a budget. A silent server doesn't delay the answers of others.
  */
 public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
-    /**
-     * How many lines of {@code CLUSTER NODES} may be in transit or being read at once. In a cluster of 300 members,
-     * each member sends 300 lines of about 400 bytes. All of them together would not fit into the operator's heap.
-     */
-    private static final int LINES_AT_ONCE = 32_000;
+    /** A single large key may take this much longer to move than the rest of its action. */
+    private static final Duration LARGE_KEY = Duration.ofSeconds(35);
 
-    private final Semaphore lines = new Semaphore(LINES_AT_ONCE);
     private final Settings settings;
     private final InstantSource clock;
     private final Connections connections;
     private final FanOut fanOut;
+    private final Observer observer;
     private final ActionExecutor executor;
     private final Lifelines lifelines;
     private final Certificates certificates;
@@ -71,6 +66,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         this.clock = clock;
         this.connections = new Connections(settings, System::nanoTime);
         this.fanOut = new FanOut();
+        this.observer = new Observer(connections, fanOut, settings);
         this.executor = new ActionExecutor(connections, fanOut, settings);
         this.certificates = new Certificates(connections, fanOut, settings);
         this.housekeeper = Thread.ofVirtual().name("valkey-housekeeper").start(this::keepHouse);
@@ -123,38 +119,12 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
     @Override
     public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
-        NodesTable.Known known = new NodesTable.Known();
-        List<NodeReport> reports = fanOut.all(
-                targets,
-                settings.longestObservation(),
-                target -> observe(target, targets.size(), known),
-                (target, failure) -> new Unreachable(Unreachable.Reason.OTHER, failure));
+        List<NodeReport> reports = observer.observe(targets);
         SortedMap<NodeName, NodeReport> byName = new TreeMap<>();
         for (int i = 0; i < targets.size(); i++) {
             byName.put(targets.get(i).name(), reports.get(i));
         }
         return Check.sortedCopy(byName);
-    }
-
-    private NodeReport observe(Target target, int members, NodesTable.Known known) {
-        try {
-            if (!lines.tryAcquire(members)) {
-                // First find out whether the server answers. A silent server must not hold lines that others wait for.
-                connections.ask(target, List.of(ReportReader.QUESTIONS.getFirst()));
-                lines.acquireUninterruptibly(members);
-            }
-            try {
-                return ReportReader.read(
-                        connections.ask(
-                                target,
-                                connection -> ReportReader.ask(connection, target.directives(), settings.observe())),
-                        known);
-            } finally {
-                lines.release(members);
-            }
-        } catch (NoAnswer e) {
-            return e.report();
-        }
     }
 
     @Override
@@ -200,9 +170,12 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
     @Override
     public List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions) {
+        boolean movesKeys = actions.stream()
+                .anyMatch(action -> action instanceof ValkeyAction.MoveSlots move
+                        && move.method() == ValkeyAction.MoveSlots.Method.KEY_BY_KEY);
         return fanOut.all(
                 actions,
-                settings.longestAction(),
+                settings.longestAction().plus(movesKeys ? LARGE_KEY : Duration.ZERO),
                 action -> run(targets, action),
                 (action, failure) -> new ActionResult.Unknown(action.key() + ": " + failure));
     }
@@ -212,12 +185,19 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * thousands of actions, for instance when each of many members has to forget many nodes.
      */
     private ActionResult run(SortedMap<NodeName, Target> targets, ValkeyAction action) {
-        lines.acquireUninterruptibly(targets.size());
-        try {
+        Target target = targets.get(action.node());
+        if (target == null) {
             return executor.run(targets, action);
-        } finally {
-            lines.release(targets.size());
         }
+        return connections
+                .share(target)
+                .take(Shares.Good.LINES, targets.size(), settings.longestAction())
+                .map(lines -> {
+                    try (lines) {
+                        return executor.run(targets, action);
+                    }
+                })
+                .orElseGet(() -> new ActionResult.Rejected("other commands in this namespace took too long"));
     }
 
     @Override
@@ -239,6 +219,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 Thread.sleep(settings.idle().dividedBy(4));
                 connections.closeIdle();
                 certificates.forget();
+                observer.forget();
             }
         } catch (InterruptedException e) {
             // close() interrupts this thread.

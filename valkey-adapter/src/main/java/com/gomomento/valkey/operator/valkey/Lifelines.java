@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  * Idle connections to primaries, each on a virtual thread that waits for its end. A process that ends closes them at once, whatever
  * ended it.
  *
+ * <p>Only an orderly end is reported, because that is how the kernel closes an idle connection. A reset comes from the network.
+ *
  * <p>These are bare sockets, because GLIDE connects anew without a word.
  */
 final class Lifelines implements AutoCloseable {
@@ -33,6 +35,9 @@ final class Lifelines implements AutoCloseable {
     private static final Duration GOOD = Duration.ofSeconds(1);
 
     private static final int CONNECT_MILLIS = 1000;
+
+    /** A server answers a login or a PING with less. A line that brings more is dropped. */
+    private static final int LONGEST_ANSWER = 1024;
 
     /** Servers with the directive {@code timeout}, and some firewalls, end a connection that says nothing. */
     private static final int PING_MILLIS = 20_000;
@@ -116,12 +121,7 @@ final class Lifelines implements AutoCloseable {
         /** Closes the connection. What is being done about an earlier end goes on. */
         void release() {
             released = true;
-            try {
-                socket.close();
-            } catch (IOException e) {
-                // It is not used again.
-                return;
-            }
+            Link.close(socket);
         }
 
         private void run() {
@@ -148,7 +148,7 @@ final class Lifelines implements AutoCloseable {
             return doubled.compareTo(LAST_PAUSE) < 0 ? doubled : LAST_PAUSE;
         }
 
-        /** Connects, and returns true when the connection has ended. Returns false if there was none. */
+        /** Connects, and returns true when the server has closed the connection. Returns false if there was none, or if it broke. */
         private boolean hold() {
             try (Socket mine = new Socket()) {
                 socket = mine;
@@ -162,33 +162,28 @@ final class Lifelines implements AutoCloseable {
                         ? TlsSockets.secure(mine, target.tls().get())
                         : mine;
                 mine.setSoTimeout(PING_MILLIS);
-                waitForEnd(line);
-                return true;
+                // Logs in, so that administrators see whose connection this is. A line works without that, too.
+                if (Identity.doubt(target, Duration.ofMillis(CONNECT_MILLIS)).isEmpty()) {
+                    line.getOutputStream().write(Resp.encode(SocketProbe.introduction(target), StandardCharsets.UTF_8));
+                }
+                return awaitEnd(line);
             } catch (IOException e) {
                 return false;
             }
         }
 
-        private static boolean isOpen(Socket mine) throws IOException {
-            try {
-                return mine.getInputStream().read() >= 0;
-            } catch (SocketTimeoutException e) {
-                mine.getOutputStream().write(Resp.encode(List.of(List.of("PING")), StandardCharsets.UTF_8));
-                return true;
-            }
-        }
-
-        private void waitForEnd(Socket mine) {
-            try {
-                // Logs in, so that administrators see whose connection this is.
-                mine.getOutputStream().write(Resp.encode(SocketProbe.introduction(target), StandardCharsets.UTF_8));
-                while (isOpen(mine)) {
-                    // Only the end matters.
+        private static boolean awaitEnd(Socket line) throws IOException {
+            for (int left = LONGEST_ANSWER; left > 0; left--) {
+                try {
+                    if (line.getInputStream().read() < 0) {
+                        return true;
+                    }
+                } catch (SocketTimeoutException e) {
+                    line.getOutputStream().write(Resp.encode(List.of(List.of("PING")), StandardCharsets.UTF_8));
+                    left = LONGEST_ANSWER;
                 }
-            } catch (IOException e) {
-                // The server's kernel has reset the connection. That is an end, too.
-                return;
             }
+            return false;
         }
     }
 }

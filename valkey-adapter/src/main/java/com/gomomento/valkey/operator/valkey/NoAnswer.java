@@ -1,6 +1,9 @@
 package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Thrown if a server doesn't answer a round trip. It may have run the commands. */
 final class NoAnswer extends Exception {
@@ -16,6 +19,25 @@ final class NoAnswer extends Exception {
 
     NoAnswer(Unreachable.Reason reason, String detail) {
         this(new Unreachable(reason, detail));
+    }
+
+    /** Returns the failure of a round trip whose connection has ended. */
+    static NoAnswer of(IOException failure) {
+        NoAnswer result = failure instanceof Allowance.Exceeded
+                ? new NoAnswer(Unreachable.Reason.COMPLAINS, String.valueOf(failure.getMessage()))
+                : new NoAnswer(Unreachable.Reason.OTHER, "the connection broke: " + failure.getMessage());
+        result.initCause(failure);
+        return result;
+    }
+
+    /** Returns the failure of a round trip that took longer than {@code limit}. */
+    static NoAnswer late(Duration limit) {
+        return new NoAnswer(Unreachable.Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+    }
+
+    /** Returns the name of the command whose reply was too large, if that is the reason. */
+    Optional<String> oversized() {
+        return getCause() instanceof Allowance.Exceeded exceeded ? Optional.of(exceeded.command()) : Optional.empty();
     }
 
     /** The same failure as a report for the observer. */

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes commands and reads replies in version 2 of Valkey's protocol. */
+/** Writes commands and reads replies in version 2 of Valkey's protocol. {@link MeteredReplies} limits what a server may send. */
 final class Resp {
     /** The operator asks for nothing that is this long or this deep. */
     private static final int MOST_BYTES = 32 << 20;
@@ -80,7 +80,7 @@ final class Resp {
         return line.toString(charset);
     }
 
-    private static IOException foreign() {
+    static IOException foreign() {
         return new IOException("the program at this address is not a valkey-server");
     }
 }

@@ -30,7 +30,19 @@ final class ServerWords {
             Map.entry("NoScriptError", "NOSCRIPT"),
             Map.entry("NotBusy", "NOTBUSY"));
 
+    /** Errors end up in the status and in the log. Those of real servers are shorter. */
+    private static final int LONGEST_ERROR = 2000;
+
     private ServerWords() {}
+
+    /** Returns a server's error without {@code secret}, and cut after its last whole word that fits. */
+    static Reply.Refusal refusal(String words, SecretText secret) {
+        String clean = redact(words, secret);
+        return new Reply.Refusal(
+                clean.length() <= LONGEST_ERROR
+                        ? clean
+                        : clean.substring(0, clean.lastIndexOf(' ', LONGEST_ERROR) + 1) + "...");
+    }
 
     /** Returns the server's text if {@code message} has GLIDE's form, and {@code message} itself otherwise. */
     static String restore(String message) {

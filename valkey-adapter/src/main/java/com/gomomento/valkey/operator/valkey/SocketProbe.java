@@ -34,15 +34,16 @@ final class SocketProbe {
     private SocketProbe() {}
 
     /**
-     * Checks a server once.
+     * Connects a socket and logs in. The caller closes it.
      *
      * @param limit for the whole check
      * @return why the server can't be used; empty if it can
      */
-    static Optional<Unreachable> knock(Target target, Duration limit) {
+    static Optional<Unreachable> knock(Target target, Socket socket, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         boolean ignored = false;
-        try (Socket socket = new Socket()) {
+        try {
+            socket.setTcpNoDelay(true);
             socket.connect(
                     new InetSocketAddress(target.ip(), target.port()), Math.toIntExact(Math.max(1, limit.toMillis())));
             ignored = true;
@@ -57,6 +58,7 @@ final class SocketProbe {
                         Reason.OTHER, "the program at this address is not a valkey-server: " + words(login, target)));
             }
             String pong = line(socket, end);
+            socket.setSoTimeout(0);
             return pong.startsWith("-LOADING")
                     ? Optional.of(new Unreachable(Reason.LOADING, words(pong, target)))
                     : Optional.empty();

@@ -33,7 +33,7 @@ class SocketProbeTest {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread answering = Thread.startVirtualThread(() -> answer(server, bytes, pauseMillis));
             try {
-                return SocketProbe.knock(target(server.getLocalPort()), LIMIT);
+                return knock(server.getLocalPort());
             } finally {
                 answering.interrupt();
             }
@@ -50,6 +50,12 @@ class SocketProbeTest {
         } catch (IOException | InterruptedException e) {
             // The probe has closed the connection.
             return;
+        }
+    }
+
+    private static Optional<Unreachable> knock(int port) throws IOException {
+        try (Socket socket = new Socket()) {
+            return SocketProbe.knock(target(port), socket, LIMIT);
         }
     }
 
@@ -89,7 +95,7 @@ class SocketProbeTest {
         try (ServerSocket server = new ServerSocket(0)) {
             closed = server.getLocalPort();
         }
-        assertThat(SocketProbe.knock(target(closed), LIMIT))
+        assertThat(knock(closed))
                 .hasValueSatisfying(it -> assertThat(it.reason()).isEqualTo(Reason.REFUSED));
     }
 

@@ -26,6 +26,14 @@ public final class AccessMessages {
         return new Reason(Reason.Kind.REFUSED, "could not " + action + ": " + reason);
     }
 
+    /** Somebody has given a server more users, or larger ones, than the operator reads. {@code why} names the limit. */
+    public static Reason excessiveUsers(NodeName server, String why) {
+        return new Reason(
+                Reason.Kind.REFUSED,
+                "the users of " + server + " can't be read: " + why
+                        + "; they are replaced by those of the spec unless the cluster is paused");
+    }
+
     /** Some members have other users, or have not told theirs. */
     public static Reason usersUnderWay(int members, Set<NodeName> lagging) {
         return new Reason(Reason.Kind.PROGRESS, "the users are in force on " + progress(members, lagging));

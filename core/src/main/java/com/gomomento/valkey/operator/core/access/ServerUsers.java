@@ -14,8 +14,20 @@ import java.util.TreeMap;
  *
  * @param accounts as {@code ACL LIST} words them; none if the operator may not read them
  * @param replication the password with which it logs in to other members; empty if it has none, or does so as another user
+ * @param excess why its users could not be read, as a clause, if they are too many or too large
  */
-public record ServerUsers(List<Account> accounts, Optional<SecretText> replication) {
+public record ServerUsers(List<Account> accounts, Optional<SecretText> replication, Optional<String> excess) {
+
+    /** Creates the users of a server that are within all limits. */
+    public ServerUsers(List<Account> accounts, Optional<SecretText> replication) {
+        this(accounts, replication, Optional.empty());
+    }
+
+    /** Returns the users of a server that are too many or too large to read. */
+    public static ServerUsers excessive(String why) {
+        return new ServerUsers(List.of(), Optional.empty(), Optional.of(why));
+    }
+
     /** Orders the accounts by name. */
     public ServerUsers {
         accounts = accounts.stream().sorted(Comparator.comparing(Account::name)).toList();

@@ -35,6 +35,8 @@ final class UsersOnServers {
     /** The lists of many servers with many users would not fit into the operator's heap together. */
     private static final int AT_ONCE = 32;
 
+    private static final int LONGEST_NAMES = 40_000;
+
     private final AccessStep step;
     private final Context context;
     private final UsersPort port;
@@ -71,6 +73,7 @@ final class UsersOnServers {
         for (int from = 0; from < due.size(); from += AT_ONCE) {
             SortedMap<NodeName, ServerUsers> listed =
                     port.list(context.targets(due.subList(from, Math.min(due.size(), from + AT_ONCE))));
+            listed.forEach((name, users) -> users.excess().ifPresent(why -> tellExcess(name, why, fingerprint)));
             if (step.view().aclFile().equals(Optional.of(file))) {
                 load(listed, fingerprint);
             }
@@ -90,7 +93,17 @@ final class UsersOnServers {
         return settled ? proven : List.of();
     }
 
-    /** Lets servers read their file if the operator may not change their users. The file has that right, once it is delivered. */
+    /** The server is not asked again soon unless it loads its file, because it has to build a large reply each time. */
+    private void tellExcess(NodeName server, String why, Fingerprint file) {
+        note(server, file, Optional.of(why));
+        step.because(AccessMessages.excessiveUsers(server, why));
+        step.warn(ActionJournal.ACL, "users of a server are too large to read", "node", server.value(), "error", why);
+    }
+
+    /**
+     * Lets servers read their file if the operator may not change their users, or can't read them. The file has that right, once it is
+     * delivered, and loading it removes all other users.
+     */
     private void load(SortedMap<NodeName, ServerUsers> listed, Fingerprint file) {
         SortedMap<NodeName, ServerUsers> before = new TreeMap<>(listed);
         before.values().removeIf(ServerUsers::changeable);
@@ -107,13 +120,18 @@ final class UsersOnServers {
         });
         SortedMap<NodeName, ServerUsers.Changes> revoked = new TreeMap<>();
         port.list(targets).forEach((name, after) -> {
+            after.excess().ifPresent(why -> checks.computeIfAbsent(name, _ -> outcome(name, file, Optional.of(why))));
             List<String> disconnect =
                     before.getOrDefault(name, after).changesTo(after).disconnect();
             if (!disconnect.isEmpty()) {
-                revoked.put(name, new ServerUsers.Changes(List.of(), disconnect, List.of(), Optional.empty()));
+                revoked.put(name, closing(disconnect));
             }
         });
         send(revoked);
+    }
+
+    private static ServerUsers.Changes closing(List<String> users) {
+        return new ServerUsers.Changes(List.of(), users, List.of(), Optional.empty());
     }
 
     private void change(SortedMap<NodeName, ServerUsers> listed, List<Account> accounts, Fingerprint file) {
@@ -123,6 +141,19 @@ final class UsersOnServers {
                         .filter(check -> check.failure().isEmpty())
                         .isPresent())
                 .collect(Collectors.toSet());
+        // Connections are closed with the first try. After a failure, they are closed again only once the change has
+        // worked.
+        SortedMap<NodeName, ServerUsers.Changes> closings = new TreeMap<>();
+        changes.replaceAll((name, change) -> {
+            if (change.disconnect().isEmpty()
+                    || check(name, file)
+                            .flatMap(AccessLedger.UsersCheck::failure)
+                            .isEmpty()) {
+                return change;
+            }
+            closings.put(name, closing(change.disconnect()));
+            return new ServerUsers.Changes(change.set(), List.of(), change.delete(), change.replication());
+        });
         changes.keySet().forEach(name -> checks.remove(name));
         if (changes.isEmpty() || !step.mayChange()) {
             return;
@@ -130,6 +161,10 @@ final class UsersOnServers {
         SortedMap<NodeName, ActionResult> results = send(changes);
         Set<NodeName> differing = compare(port.list(context.targets(changes.keySet())), accounts, file)
                 .keySet();
+        closings.keySet().removeAll(differing);
+        if (!closings.isEmpty()) {
+            send(closings);
+        }
         changes.forEach((name, change) -> {
             ActionResult result = results.get(name);
             if (result instanceof ActionResult.Rejected(String reason)) {
@@ -181,9 +216,14 @@ final class UsersOnServers {
                 "set",
                 changes.set().stream().map(Account::name).collect(Collectors.joining(",")),
                 "deleted",
-                String.join(",", changes.delete()),
+                shortened(String.join(",", changes.delete())),
                 "disconnected",
                 String.join(",", changes.disconnect()));
+    }
+
+    /** The names of users that somebody made by hand have any length. */
+    private static String shortened(String names) {
+        return names.length() <= LONGEST_NAMES ? names : names.substring(0, LONGEST_NAMES) + "...";
     }
 
     private void tellFailure(NodeName server, String failure) {
@@ -197,8 +237,10 @@ final class UsersOnServers {
     }
 
     private void note(NodeName server, Fingerprint file, Optional<String> failure) {
-        checks.put(
-                server,
-                new AccessLedger.UsersCheck(step.id(server), file, context.now().plus(RECHECK), failure));
+        checks.put(server, outcome(server, file, failure));
+    }
+
+    private AccessLedger.UsersCheck outcome(NodeName server, Fingerprint file, Optional<String> failure) {
+        return new AccessLedger.UsersCheck(step.id(server), file, context.now().plus(RECHECK), failure);
     }
 }

@@ -35,6 +35,22 @@ class UnreachableMemberTest {
                 .isEqualTo(hanging.name);
     }
 
+    /** Each successor makes the primary copy its data again, so these must not follow each other without a pause. */
+    @Test
+    void aReplicaThatIsGivenUpBeforeItHasJoinedCountsAsACrash() {
+        Scene scene = Scene.active(3, 1);
+        SceneNode young = scene.node(0, 1).frozen();
+        young.joined = false;
+        assertThat(only(afterPatience(scene), KubernetesAction.DeletePod.class).name())
+                .isEqualTo(young.name);
+        young.terminating = true;
+        scene.now = scene.now.plusMillis(10);
+        assertThat(scene.plan().ledger().crashes().values())
+                .singleElement()
+                .extracting(Ledger.Crashes::lastWords)
+                .isEqualTo("it stopped answering before it had joined");
+    }
+
     @Test
     void aNodeThatOnlyTheOperatorCantReachIsLeftAlone() {
         Scene scene = Scene.active(3, 1);

@@ -28,6 +28,9 @@ public final class Deaths {
     /** A pod that ends within this time of its creation counts as one that can't run. */
     private static final Duration SOON = Duration.ofSeconds(60);
 
+    /** No pod is deleted for a shorter silence. */
+    private static final Duration SILENT = Duration.ofSeconds(5);
+
     private final ObservedCluster cluster;
     private final SortedMap<ShardId, Ledger.Crashes> crashes;
     private final MemoryKills memoryKills;
@@ -83,6 +86,18 @@ public final class Deaths {
                 .isPresent();
     }
 
+    /** True if a member fell silent before it had joined, and its pod is deleted for that. Each successor costs its primary a full sync. */
+    private static boolean wasGivenUp(Member member, ObservedCluster cluster) {
+        return member.lost()
+                && member.record().status().lifecycle() == Lifecycle.JOINING
+                && member.nodeId().isPresent()
+                && cluster.ledger()
+                        .silentSince()
+                        .getOrDefault(member.name(), cluster.now())
+                        .plus(SILENT)
+                        .isBefore(cluster.now());
+    }
+
     private static SortedMap<ShardId, Ledger.Crashes> crashes(ObservedCluster cluster, PodInputs inputs) {
         SortedMap<ShardId, Ledger.Crashes> crashes =
                 new TreeMap<>(cluster.ledger().crashes());
@@ -92,7 +107,8 @@ public final class Deaths {
         SortedMap<ShardId, List<PodView>> dead = new TreeMap<>();
         for (Member member : cluster.members().values()) {
             member.pod()
-                    .filter(pod -> !pod.terminating() && diedSoon(member, cluster) && inputs.isCurrent(pod))
+                    .filter(pod -> pod.terminating() ? wasGivenUp(member, cluster) : diedSoon(member, cluster))
+                    .filter(inputs::isCurrent)
                     .ifPresent(pod -> dead.computeIfAbsent(member.shard(), _ -> new ArrayList<>())
                             .add(pod));
         }
@@ -112,7 +128,7 @@ public final class Deaths {
                                     last.name(),
                                     uids,
                                     cluster.now(),
-                                    LastWords.of(last),
+                                    last.finished() ? LastWords.of(last) : "it stopped answering before it had joined",
                                     inputs.fingerprint())));
         });
         return crashes;

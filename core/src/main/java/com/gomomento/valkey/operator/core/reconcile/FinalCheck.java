@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -42,7 +43,7 @@ final class FinalCheck {
 
     /**
      * Returns the reason not to delete the pod, or empty if it may be deleted. If its server could not be reached, the servers
-     * that have its data are asked instead. A server that hung is asked once more, because its silence was the evidence.
+     * that have its data are asked instead. A primary or a server that hung is asked once more, because its silence was the evidence.
      */
     static Optional<ActionResult> refusal(
             KubernetesAction.DeletePod delete,
@@ -58,13 +59,14 @@ final class FinalCheck {
             if (!othersHaveData(delete.name(), observation, targets, valkey)) {
                 return Optional.of(new ActionResult.AlreadyDone());
             }
-            if (!last.hung()) {
+            if (!last.hung() && !leads(delete.name(), observation)) {
                 return Optional.empty();
             }
         }
         NodeReport now = valkey.recheck(List.of(target.get())).getOrDefault(delete.name(), new NodeReport.NotAsked());
         if (!(last instanceof NodeReport.Reachable before)) {
-            return now.hung() ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+            boolean silent = last.hung() ? now.hung() : !(now instanceof NodeReport.Reachable);
+            return silent ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
         }
         if (!(now instanceof NodeReport.Reachable there)) {
             return Optional.of(new ActionResult.Rejected("its server answered a moment ago and does not any more"));
@@ -77,6 +79,18 @@ final class FinalCheck {
         // received the only copy that is left. Mostly it is neither, so nothing is reported: the next observation
         // decides.
         return hasPrimary(before) == hasPrimary(there) ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+    }
+
+    /** True if a server that answers believes that this member owns slots. */
+    private static boolean leads(NodeName name, Observation observation) {
+        Optional<NodeId> id = Optional.ofNullable(
+                        observation.kubernetes().records().get(name))
+                .flatMap(record -> record.status().nodeId());
+        return observation.reports().values().stream()
+                .anyMatch(report -> report instanceof NodeReport.Reachable server
+                        && id.flatMap(server.view()::of)
+                                .filter(line -> !line.slots().isEmpty())
+                                .isPresent());
     }
 
     /**

@@ -14,7 +14,6 @@ import com.gomomento.valkey.operator.core.rescue.Suspect;
 import com.gomomento.valkey.operator.core.rescue.Verdict;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -42,7 +41,7 @@ final class Rescue implements FailoverPort.HangUp {
     private final FailoverPort port;
     private final Suspect primary;
     private final Instant begunAt;
-    private Optional<Verdict.Promote> ordered = Optional.empty();
+
     private Instant orderedAt = Instant.EPOCH;
 
     Rescue(Context context, FailoverPort port, Suspect primary) {
@@ -72,8 +71,8 @@ final class Rescue implements FailoverPort.HangUp {
             }
             case Verdict.LookAgain _ -> again(SOON);
             case Verdict.Promote promote -> {
-                if (isDue(promote)) {
-                    order(promote);
+                if (!orderedAt.plus(PATIENCE).isAfter(context.now())) {
+                    order(promote.failover());
                 }
                 yield again(ELECTION);
             }
@@ -86,18 +85,11 @@ final class Rescue implements FailoverPort.HangUp {
      * @return true if an election may have begun
      */
     boolean afterTermination(Instant at) {
-        if (judge(new Evidence.Terminated(at)) instanceof Verdict.Promote promote && promote.voted()) {
-            order(promote);
+        if (judge(new Evidence.Terminated(at)) instanceof Verdict.Promote promote) {
+            order(promote.failover());
             return true;
         }
         return false;
-    }
-
-    /** An election that has lost its voters is not waited for. */
-    private boolean isDue(Verdict.Promote promote) {
-        boolean votersGone =
-                !promote.voted() && ordered.equals(Optional.of(new Verdict.Promote(promote.failover(), true)));
-        return votersGone || !orderedAt.plus(PATIENCE).isAfter(context.now());
     }
 
     /** Returns the pause before the next look. It grows with the time that has passed, so that a false alarm costs little. */
@@ -124,24 +116,13 @@ final class Rescue implements FailoverPort.HangUp {
         return Judge.of(primary, new Evidence(sign, askedAt, siblings, callers, ports), context.now());
     }
 
-    private void order(Verdict.Promote promote) {
-        ordered = Optional.of(promote);
+    private void order(ValkeyAction.Failover failover) {
         orderedAt = context.now();
-        ValkeyAction.Failover failover = promote.failover();
-        ActionResult result = promote.voted()
-                ? port.elect(context.target(failover.node()), failover)
-                : context.valkey().execute(context.targets(), List.of(failover)).getFirst();
         // Any other result shows at the next look.
-        if (result instanceof ActionResult.Applied) {
+        if (port.elect(context.target(failover.node()), failover) instanceof ActionResult.Applied) {
             context.journal()
-                    .record(
-                            promote.voted()
-                                    ? ActionJournal.ofFailover(
-                                            context.key(),
-                                            failover,
-                                            "primary has ended, issued FAILOVER FORCE on replica")
-                                    : ActionJournal.entry(context.key(), failover)
-                                            .orElseThrow());
+                    .record(ActionJournal.ofFailover(
+                            context.key(), failover, "primary has ended, issued FAILOVER FORCE on replica"));
         }
     }
 }

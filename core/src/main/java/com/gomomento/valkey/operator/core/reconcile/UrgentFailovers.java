@@ -101,7 +101,11 @@ final class UrgentFailovers {
                 || siblings.stream().anyMatch(other -> isPending(ValkeyAction.Failover.key(other.name())))) {
             return;
         }
-        Target leaving = siblings.getFirst().at(pod.name(), pod.ip().orElseThrow());
+        Target address = siblings.getFirst().at(pod.name(), pod.ip().orElseThrow());
+        Target leaving = Optional.ofNullable(view.records().get(pod.name()))
+                .flatMap(record -> record.status().nodeId())
+                .map(address::onlyIf)
+                .orElse(address);
         SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
         // Asking a server that has ended takes long once its pod's network is gone. A port tells that sooner.
         if (failovers.listening(List.of(leaving)).values().stream().anyMatch(Listening::open)) {
@@ -159,16 +163,22 @@ final class UrgentFailovers {
                 primaries.put(pod.name(), id.get());
                 reach.put(
                         pod.name(),
-                        reach.firstEntry().getValue().at(pod.name(), pod.ip().get()));
+                        reach.firstEntry()
+                                .getValue()
+                                .at(pod.name(), pod.ip().get())
+                                .onlyIf(id.get()));
             }
         }
         primaries.values().retainAll(followed);
         Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
         failovers.hold(
                 context.key(),
-                later.targets(primaries.keySet()),
+                later.targets(primaries.keySet()).stream()
+                        .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
+                        .toList(),
                 name -> new Rescue(
                         later, failovers, Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observation)));
+        given.putAll(new Backlogs(context, failovers).fill(ledger, observation));
     }
 
     private void elect(PodView ended, Suspect primary, FailoverPort failovers) {

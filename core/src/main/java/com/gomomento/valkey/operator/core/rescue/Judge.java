@@ -23,16 +23,18 @@ import java.util.stream.Stream;
 /**
  * Judges whether a primary's process has ended, and which replica takes its place.
  *
- * <p>A forced failover against a primary that lives loses writes. So it takes all of these signs, in this order:
+ * <p>A forced failover against a primary that lives loses writes, and the operator may be the one that is cut off. So it takes all of these
+ * signs, in this order:
  *
  * <ol>
- *   <li>The primary ended an idle connection, and both its ports refuse. Or its kubelet saw it end.
+ *   <li>The primary closed an idle connection, and both its ports refuse. Or its kubelet saw it end.
  *   <li>Each replica has lost its link, so it has also read everything that the primary sent.
- *   <li>Neither the replicas nor two other primaries have a bus connection from it. A firewall that refuses for the primary does not
- *       end those.
+ *   <li>No witness has a bus connection from it. Without the kubelet's word, most primaries must say so themselves. A witness that is
+ *       silent has not agreed.
+ *   <li>The replica reaches enough primaries to be elected.
  * </ol>
  *
- * <p>If most primaries live, they vote. The replica takes over without a vote only if too many of them have ended.
+ * <p>Nobody is promoted here without a vote. The planner does that, on the kubelet's word.
  */
 public final class Judge {
     /** Older answers don't count. The operator may have been stopped in between. */
@@ -47,7 +49,11 @@ public final class Judge {
     /** Two elections at once take votes from each other. So one waits this long for that of a primary with a smaller id. */
     private static final Duration TURN = Duration.ofMillis(100);
 
-    private static final int OTHER_WITNESSES = 2;
+    /** So many other primaries are asked at most. Each lists two connections for every node of the cluster. */
+    private static final int WITNESSES = 9;
+
+    /** Where most primaries are more than this, so many stand for them. */
+    private static final int ENOUGH_WITNESSES = 5;
 
     private Judge() {}
 
@@ -70,10 +76,10 @@ public final class Judge {
                         : new Verdict.Leave("it lives, and has only ended this connection"));
     }
 
-    /** Returns the members to ask for their bus connections: the primary's replicas, and two primaries that these reach. */
+    /** Returns the members to ask for their bus connections: the primary's replicas, and up to nine primaries that these reach. */
     public static Set<NodeName> witnesses(Suspect primary, SortedMap<NodeName, NodeReport> siblings) {
         Set<NodeName> witnesses = new TreeSet<>(replicas(primary, siblings).keySet());
-        otherVoters(primary, siblings, Judge::isReached).limit(OTHER_WITNESSES).forEach(witnesses::add);
+        otherVoters(primary, siblings, Judge::isReached).limit(WITNESSES).forEach(witnesses::add);
         return witnesses;
     }
 
@@ -157,20 +163,32 @@ public final class Judge {
                 .filter(line -> !isReached(line) && nameOf(line, primary).anyMatch(voter -> refuses(voter, evidence)))
                 .map(MemberBelief::id)
                 .toList();
-        if (reached < majority && others.size() - ended.size() >= majority) {
-            return new Verdict.LookAgain("it is unclear whether enough primaries are left to vote");
+        if (reached < majority) {
+            return others.size() - ended.size() >= majority
+                    ? new Verdict.LookAgain("it is unclear whether enough primaries are left to vote")
+                    : new Verdict.Leave(
+                            "too few primaries are left to vote, so only its kubelet can tell whether it has ended");
+        }
+        long agreeing = others.stream()
+                .flatMap(line -> nameOf(line, primary))
+                .filter(witness -> evidence.callers().containsKey(witness))
+                .count();
+        if (evidence.sign() instanceof Evidence.HungUp && agreeing < Math.min(majority, ENOUGH_WITNESSES)) {
+            return new Verdict.LookAgain("too few primaries have said that they lost it");
         }
         boolean second = ended.stream().anyMatch(other -> other.compareTo(primary.id()) < 0);
-        if (reached >= majority && second && evidence.sign().at().plus(TURN).isAfter(now)) {
+        if (second && evidence.sign().at().plus(TURN).isAfter(now)) {
             return new Verdict.LookAgain("another shard elects first");
         }
-        return new Verdict.Promote(
-                new Failover(name, heir.id(), primary.id(), Failover.Mode.TAKEOVER), reached >= majority);
+        return new Verdict.Promote(new Failover(name, heir.id(), primary.id(), Failover.Mode.TAKEOVER), true);
     }
 
+    /** A replica that refuses the operator still lives if the heir or a witness has a connection to it. */
     private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary, Evidence evidence) {
         return heir.view().all().stream()
-                .filter(line -> line.primary().equals(Optional.of(primary.id())) && isReached(line))
+                .filter(line -> line.primary().equals(Optional.of(primary.id())))
+                .filter(line -> isReached(line)
+                        || evidence.callers().values().stream().anyMatch(callers -> callers.contains(line.id())))
                 .anyMatch(line -> evidence.siblings().values().stream()
                         .noneMatch(report ->
                                 report instanceof Reachable asked && asked.id().equals(line.id())));

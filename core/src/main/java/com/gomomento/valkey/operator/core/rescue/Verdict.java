@@ -8,7 +8,7 @@ public sealed interface Verdict {
     /**
      * The process has ended, and a replica takes over.
      *
-     * @param voted whether enough primaries are left to elect it ({@code FORCE}). Otherwise it asks nobody ({@code TAKEOVER}).
+     * @param voted whether the other primaries elect it ({@code FORCE}). {@link Judge} promotes only with a vote.
      */
     record Promote(ValkeyAction.Failover failover, boolean voted) implements Verdict {}
 

@@ -22,6 +22,10 @@ import org.junit.jupiter.api.Test;
 class JudgeTest {
     private static final Listening REFUSED = new Listening(Listening.Port.REFUSED, Listening.Port.REFUSED);
 
+    private static final Verdict NO_VOTE =
+            new Verdict.Leave("too few primaries are left to vote, so only its kubelet can tell whether it has ended");
+
+    private final Set<NodeName> silentWitnesses = new HashSet<>();
     private final Set<NodeId> callers = new HashSet<>();
     private final SortedMap<NodeName, Listening> ports = new TreeMap<>();
     private Scene scene = Scene.active(3, 2);
@@ -42,20 +46,20 @@ class JudgeTest {
         SortedMap<NodeName, Set<NodeId>> links = new TreeMap<>();
         Judge.witnesses(suspect, siblings)
                 .forEach(name -> links.put(name, siblings.containsKey(name) ? Set.of() : callers));
+        links.keySet().removeAll(silentWitnesses);
         return Judge.of(suspect, new Evidence(sign, Scene.NOW, siblings, links, ports), scene.now);
     }
 
-    private Verdict promotes(SceneNode heir, boolean voted) {
+    private Verdict promotes(SceneNode heir) {
         return new Verdict.Promote(
-                new ValkeyAction.Failover(heir.name, heir.id, suspect.id(), ValkeyAction.Failover.Mode.TAKEOVER),
-                voted);
+                new ValkeyAction.Failover(heir.name, heir.id, suspect.id(), ValkeyAction.Failover.Mode.TAKEOVER), true);
     }
 
     @Test
     void theReplicaWithMostDataIsElected() {
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1), true));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1)));
         scene.node(0, 2).offset = 1;
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 2), true));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 2)));
     }
 
     @Test
@@ -74,7 +78,7 @@ class JudgeTest {
     @Test
     void theKubeletsWordStandsForConnectionAndPorts() {
         sign = new Evidence.Terminated(Scene.NOW);
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1), true));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1)));
     }
 
     @Test
@@ -106,7 +110,7 @@ class JudgeTest {
         suspect = kill(0);
         assertThat(verdict()).isEqualTo(new Verdict.LookAgain("cache-00002 does not answer and may have more data"));
         ports.put(silent.name, REFUSED);
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1), true));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1)));
     }
 
     @Test
@@ -136,18 +140,47 @@ class JudgeTest {
     }
 
     @Test
-    void theVoteIsLeftOutOnlyIfTheVotersHaveEnded() {
+    void aWitnessThatIsSilentHasNotAgreed() {
+        silentWitnesses.add(scene.node(2, 0).name);
+        assertThat(verdict()).isEqualTo(new Verdict.LookAgain("too few primaries have said that they lost it"));
+        sign = new Evidence.Terminated(Scene.NOW);
+        assertThat(verdict()).as("with the kubelet's word").isEqualTo(promotes(scene.node(0, 1)));
+    }
+
+    @Test
+    void mostPrimariesOfALargerClusterMustAgree() {
+        scene = Scene.active(7, 1);
+        suspect = kill(0);
+        silentWitnesses.addAll(Set.of(scene.node(1, 0).name, scene.node(2, 0).name));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1)));
+        silentWitnesses.add(scene.node(3, 0).name);
+        assertThat(verdict()).isInstanceOf(Verdict.LookAgain.class);
+    }
+
+    @Test
+    void aSiblingThatRefusesOnlyTheOperatorAndTheHeirIsNotPassedOver() {
+        scene = Scene.active(3, 2);
+        SceneNode beyond = scene.node(0, 2).frozen();
+        suspect = kill(0);
+        ports.put(beyond.name, REFUSED);
+        callers.add(beyond.id);
+        assertThat(verdict()).isEqualTo(new Verdict.LookAgain("a replica that was not asked may have more data"));
+    }
+
+    /** They may refuse only the operator and the replica, because these two are cut off. */
+    @Test
+    void votersThatRefuseTheOperatorAreNoReasonToLeaveTheVoteOut() {
         Suspect voter = kill(1);
         assertThat(verdict()).isInstanceOf(Verdict.LookAgain.class);
         ports.put(voter.name(), REFUSED);
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1), false));
+        assertThat(verdict()).isEqualTo(NO_VOTE);
     }
 
     @Test
     void twoShardsCannotVote() {
         scene = Scene.active(2, 1);
         suspect = kill(0);
-        assertThat(verdict()).isEqualTo(promotes(scene.node(0, 1), false));
+        assertThat(verdict()).isEqualTo(NO_VOTE);
     }
 
     @Test
@@ -157,6 +190,6 @@ class JudgeTest {
         ports.put(kill(0).name(), REFUSED);
         assertThat(verdict()).isEqualTo(new Verdict.LookAgain("another shard elects first"));
         scene.now = Scene.NOW.plusMillis(100);
-        assertThat(verdict()).isEqualTo(promotes(scene.node(1, 1), true));
+        assertThat(verdict()).isEqualTo(promotes(scene.node(1, 1)));
     }
 }

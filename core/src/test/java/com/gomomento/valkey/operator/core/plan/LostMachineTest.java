@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -128,22 +129,50 @@ class LostMachineTest {
         assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
     }
 
+    /** To the operator and the replica, a network that passes no data looks like a process that hangs. */
     @Test
-    void aPrimaryWhoseProcessHangsIsGivenUpThoughKubernetesCallsItReady() {
+    void aPrimaryThatSeemsToHangIsGivenUpOnlyWhenItsKubeletMissesItToo() {
         Scene scene = Scene.active(1, 1);
         SceneNode hung = scene.node(0, 0).hung();
         scene.node(0, 1).linkUp = false;
-
+        Plan plan = after(61, scene);
+        assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
+        assertThat(plan.status().message()).contains("repair the network, or delete the pod");
+        hung.ready = false;
         assertThat(actions(after(29, scene), KubernetesAction.DeletePod.class)).isEmpty();
         assertThat(only(after(30, scene), KubernetesAction.DeletePod.class).name())
                 .isEqualTo(hung.name);
     }
 
-    private static void assertGivenUpHalfAMinuteFromNow(Scene scene) {
+    @Test
+    void aPrimaryThatIsNotReadyBecauseOfItsSidecarIsNotGivenUp() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode beyond = scene.node(0, 0).frozen();
+        scene.node(0, 1).linkUp = false;
+        beyond.ready = false;
+        beyond.exit = Optional.of(new PodView.Exit(PodView.Exit.RESTARTING, Optional.empty(), "exporter"));
+        assertThat(actions(after(60, scene), KubernetesAction.DeletePod.class)).isEmpty();
+    }
+
+    /** The operator and one replica are cut off, and the primary ends. The other replica has all that was written meanwhile. */
+    @Test
+    void aReplicaThatIsCutOffDoesNotTakeOverBesideASiblingThatRuns() {
+        Scene scene = Scene.active(1, 2);
+        scene.node(0, 0).died("Error", 137, "");
+        scene.node(0, 1).linkUp = false;
+        SceneNode beyond = scene.node(0, 2).frozen();
+        Plan plan = after(300, scene);
+        assertThat(actions(plan, ValkeyAction.Failover.class)).isEmpty();
+        assertThat(plan.status().message()).contains("pod " + beyond.name + " runs and may have newer data");
+        beyond.ready = false;
+        assertThat(only(after(300, scene), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+    }
+
+    private static void assertItHangsOnlySinceNow(Scene scene) {
+        assertThat(scene.ledger.hungSince()).isEmpty();
         assertThat(actions(scene.planAndRemember(), KubernetesAction.DeletePod.class))
                 .isEmpty();
-        scene.now = scene.now.plusSeconds(30);
-        assertThat(actions(scene.plan(), KubernetesAction.DeletePod.class)).hasSize(1);
+        assertThat(scene.ledger.hungSince()).containsOnly(Map.entry(scene.node(0, 0).name, scene.now));
     }
 
     /** It may have served clients whom we don't see as long as nobody knew more than that it can't be reached. */
@@ -156,14 +185,14 @@ class LostMachineTest {
         scene.now = Scene.NOW.plusSeconds(60);
         hung.hung();
 
-        assertGivenUpHalfAMinuteFromNow(scene);
+        assertItHangsOnlySinceNow(scene);
     }
 
     /** What the replica lacks would be gone with the primary, which may thaw. */
     @Test
     void aPrimaryWhoseReplicaHasLaggedForLongIsWaitedFor() {
         Scene scene = Scene.active(1, 1);
-        scene.node(0, 0).hung();
+        scene.node(0, 0).hung().ready = false;
         scene.node(0, 1).linkUp = false;
         scene.node(0, 1).downSeconds = 3600;
 
@@ -196,7 +225,7 @@ class LostMachineTest {
         busy.hangs = true;
         scene.node(0, 1).linkUp = false;
 
-        assertGivenUpHalfAMinuteFromNow(scene);
+        assertItHangsOnlySinceNow(scene);
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Packets between one pod and others that are dropped without a word, as by a broken switch: connections stay open and hang.
@@ -59,6 +61,26 @@ public final class NetworkCut implements AutoCloseable {
         /** New connections of this pod, which are refused as some network policies do it. */
         public static Traffic refusing(Pod other) {
             return new Traffic("ip SIDE " + address(other) + " tcp flags == syn reject with tcp reset");
+        }
+
+        /** All of these pods, whose connections are reset and refused. */
+        public static Traffic resetting(Pod... others) {
+            return new Traffic(Stream.of(others)
+                    .map(other -> "ip SIDE " + address(other) + " meta l4proto tcp reject with tcp reset")
+                    .collect(Collectors.joining("; ")));
+        }
+
+        /** Those of the cluster bus, whose connections are reset and refused. */
+        public static Traffic resettingTheBus() {
+            return new Traffic("tcp dport " + BUS_PORT + " reject with tcp reset; tcp sport " + BUS_PORT
+                    + " tcp flags & rst == 0 reject with tcp reset");
+        }
+
+        /** Those of these pods that carry data. Connections are opened as ever. */
+        public static Traffic stalling(Pod... others) {
+            return new Traffic(Stream.of(others)
+                    .map(other -> "ip SIDE " + address(other) + " tcp flags & psh == psh drop")
+                    .collect(Collectors.joining("; ")));
         }
 
         /** Those that this pod sends to the cluster bus. */

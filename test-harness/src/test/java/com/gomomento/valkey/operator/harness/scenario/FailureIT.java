@@ -79,7 +79,7 @@ class FailureIT {
         checks.calm(Duration.ofSeconds(10));
     }
 
-    /** Nobody is left to vote, and Kubernetes goes on calling it Ready, since its kernel takes connections for it. */
+    /** Nobody is left to vote, and its kernel takes connections for it. So the operator has to make its kubelet notice. */
     @Test
     void theOnlyPrimaryHangsForGood(Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
@@ -90,6 +90,8 @@ class FailureIT {
         scenario.faults().freeze(hanging);
         checks.replaced(hanging, HEALING);
         canaries.assertAll();
+        assertThat(scenario.operatorLines())
+                .anyMatch(line -> line.says("primary seems to hang, filling its backlog so that its kubelet can tell"));
     }
 
     /** Its servers accept connections and never answer. The status names them, and other clusters are repaired meanwhile. */

@@ -182,6 +182,11 @@ public record Member(
                 && reason == NodeReport.Unreachable.Reason.LOADING;
     }
 
+    /** True if Kubernetes vouches for the server: its pod is Ready, or is not Ready because another of its containers has ended. */
+    public boolean vouchedFor() {
+        return pod.filter(view -> view.ready() || view.exit().isPresent()).isPresent();
+    }
+
     /** True if the machine accepts connections to the server, but the server does nothing. */
     public boolean hangs() {
         return silent() && report.hung();

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -15,7 +16,7 @@ import java.time.Instant;
  *
  * <p>Action: delete its pod. From then on the primary is dead for good, and a replica can take over.
  *
- * <p>Evidence: for 30 s, the operator and the replicas have not reached it, and its pod is not Ready or its process hangs. A
+ * <p>Evidence: for 30 s, the operator and the replicas have not reached it, and Kubernetes does not call its pod Ready. A
  * replica had nearly all data when the silence began.
  *
  * <p>Guard: the pod's UID.
@@ -27,22 +28,21 @@ public final class FenceRule implements Rule {
     /** Enough for a kubelet to report that the process has ended. */
     private static final int GRACE_SECONDS = 1;
 
+    private static final Duration NOTICING = Duration.ofMinutes(1);
+
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.members().values()) {
             if (!member.silent() || !UnreachablePrimary.abandoned(member, situation)) {
                 continue;
             }
-            boolean ready = member.pod().filter(PodView::ready).isPresent();
-            // A Ready primary that can't be reached at all may serve clients that the operator does not see.
-            if (ready && !member.hangs()) {
+            // A Ready primary may serve clients that the operator does not see, even if it seems to hang.
+            if (member.vouchedFor()) {
                 draft.waitUntil("Kubernetes no longer calls " + member.name() + " Ready, as it may serve clients");
+                tellIfStuck(member, situation, draft);
                 continue;
             }
-            Instant due = (ready
-                            ? situation.missing().hungSince(member)
-                            : situation.missing().silentSince(member))
-                    .plus(UnreachablePrimary.PATIENCE);
+            Instant due = situation.missing().silentSince(member).plus(UnreachablePrimary.PATIENCE);
             if (due.isAfter(situation.now())) {
                 draft.waitUntil(
                         member.name() + " has been silent for " + UnreachablePrimary.PATIENCE.toSeconds() + " s");
@@ -52,11 +52,20 @@ public final class FenceRule implements Rule {
             PodView pod = member.pod().orElseThrow();
             draft.because(
                     Reason.Kind.UNSERVED,
-                    "giving up primary " + member.name() + ", which "
-                            + (ready ? "hangs" : "neither the operator nor its replicas nor Kubernetes can reach")
-                            + "; a replica takes over");
+                    "giving up primary " + member.name()
+                            + ", which neither the operator nor its replicas nor Kubernetes can reach; a replica takes over");
             // If its machine comes back, the kubelet ends the server.
             draft.act(new KubernetesAction.DeletePod(pod, GRACE_SECONDS));
+        }
+    }
+
+    /** Kubernetes notices a lost Kubernetes node, and a process that hangs, within a minute. After that, only a person can tell more. */
+    private static void tellIfStuck(Member primary, Situation situation, Draft draft) {
+        if (situation.missing().silentSince(primary).plus(NOTICING).isBefore(situation.now())) {
+            draft.because(
+                    Reason.Kind.UNSERVED,
+                    "neither the operator nor its replicas reach primary " + primary.name()
+                            + ", but its kubelet does, and it may serve clients; repair the network, or delete the pod to let a replica take over without its latest writes");
         }
     }
 }

@@ -30,7 +30,8 @@ import java.util.Optional;
  * <p>Action: wait until Valkey elects one of them; if it can't, let the replica with the most data take over.
  *
  * <p>Evidence: Kubernetes says that the primary has ended. Other primaries count as alive if they only don't answer the operator.
- * The replica has a whole copy. Silent siblings that may have more get 10 s.
+ * The replica has a whole copy. Silent siblings that may have more get 10 s, and as long as they are Ready if the
+ * replica is cut off from them, too.
  *
  * <p>Guard: the replica still follows that primary, and has lost it.
  *
@@ -100,6 +101,7 @@ public final class TakeoverRule implements Rule {
         boolean misled = followers.stream().anyMatch(member -> misled(member, situation));
         boolean forbidden = ServerConfig.forbidsElections(situation.spec());
         boolean stale = misled || forbidden || followers.stream().allMatch(member -> stale(member, situation));
+        Optional<Member> beyond = siblingBeyondACut(shard, best);
         String why;
         if (misled) {
             why = "another node has the address of the last one, so replicas would copy that node";
@@ -126,6 +128,13 @@ public final class TakeoverRule implements Rule {
                     "shard " + shard.id().index() + " has no primary and " + why
                             + "; waiting a moment for a replica that may hold more");
             draft.wakeWhenNoticed();
+        } else if (beyond.isPresent()) {
+            draft.because(
+                    Reason.Kind.UNSERVED,
+                    "shard " + shard.id().index() + " has no primary that the operator reaches, but pod "
+                            + beyond.get().name()
+                            + " runs and may have newer data; repair the network, or delete that pod to let replica "
+                            + best.name() + " take over");
         } else if (!Guards.abandoned(best.answer().orElseThrow(), primary)) {
             draft.because(
                     Reason.Kind.UNSERVED,
@@ -140,6 +149,18 @@ public final class TakeoverRule implements Rule {
             draft.act(new ValkeyAction.Failover(
                     best.name(), best.liveId(), primary, ValkeyAction.Failover.Mode.TAKEOVER));
         }
+    }
+
+    /**
+     * Returns a sibling that neither the operator nor the replica reaches, although its kubelet does. The two may be the ones that are cut off.
+     * Then the sibling has all writes since, and may even have been elected.
+     */
+    private static Optional<Member> siblingBeyondACut(Shard shard, Member replica) {
+        return shard.members().stream()
+                .filter(member -> member.silent() && !member.loads() && member.vouchedFor())
+                .filter(member -> Guards.dead(
+                        replica.answer().orElseThrow(), member.nodeId().orElseThrow()))
+                .findFirst();
     }
 
     private static void tellOfElection(Shard shard, int replicas, Draft draft) {

@@ -26,16 +26,31 @@ public final class UnreachablePrimary {
         return situation
                 .standing(id)
                 .filter(Member::silent)
-                .filter(member ->
-                        member.hangs() || member.pod().filter(PodView::ready).isEmpty())
+                .filter(member -> !member.vouchedFor())
                 .filter(member ->
                         !situation.missing().silentSince(member).plus(PATIENCE).isAfter(situation.now()))
                 .isPresent();
     }
 
-    /** True if a member's process hangs, and its replicas miss it as well. A busy server may keep only the operator waiting. */
+    /**
+     * True if a member's process seems to hang, and a shard without a primary waits for it: as that primary, as a voter, or as a replica that
+     * may have more data. A busy server may keep only the operator waiting, so the replicas must miss it as well.
+     */
     public static boolean hangs(Member member, Situation situation) {
-        return member.hangs() && abandoned(member, situation);
+        return member.hangs()
+                && (abandoned(member, situation)
+                        || situation.shards().values().stream()
+                                .filter(shard -> shard.owner().isEmpty())
+                                .flatMap(shard -> Succession.followers(shard, situation).stream())
+                                .anyMatch(heir -> waitsFor(heir, member, situation)));
+    }
+
+    private static boolean waitsFor(Member heir, Member hung, Situation situation) {
+        NodeId id = hung.nodeId().orElseThrow();
+        boolean asVoter = !situation.believedSlots(id).isEmpty() && !Succession.reachesMajority(heir);
+        return heir.follows().flatMap(situation::standing).isEmpty()
+                && Guards.dead(heir.answer().orElseThrow(), id)
+                && (asVoter || heir.shard().equals(hung.shard()));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Optional;
  * just ended or been replaced, the engine refuses.
  *
  * <p>A takeover without the primary's consent is allowed only if the primary has ended, is frozen or has lost its pod.
+ * A majority may also elect a replica if a partition has reset all its connections to the primary, which then looks dead to each voter.
  * No other replica of this primary may have more data.
  */
 public final class TakeoverEvidence extends Invariant {
@@ -38,10 +39,21 @@ public final class TakeoverEvidence extends Invariant {
             case TAKEOVER -> {
                 boolean dead =
                         primary.isEmpty() || !primary.get().server().answers() || !truth().podStays(primary.get());
-                check(dead, failover.node() + " is told to take over from a primary that is alive");
+                check(
+                        dead || isOutvoted(primary.get(), server),
+                        failover.node() + " is told to take over from a primary that is alive");
                 truth().roster().find(server.id()).ifPresent(taker -> checkBest(taker, failover));
             }
         }
+    }
+
+    private boolean isOutvoted(Roster.Instance primary, Server taker) {
+        return truth().network().resets(primary.server().ip(), taker.ip())
+                && truth().cutOff(primary)
+                && truth().roster()
+                        .find(taker.id())
+                        .filter(process -> !truth().cutOff(process))
+                        .isPresent();
     }
 
     private static boolean isReplica(Roster.Instance process) {

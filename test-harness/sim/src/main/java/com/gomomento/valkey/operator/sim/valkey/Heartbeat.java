@@ -58,7 +58,7 @@ final class Heartbeat {
         if (peer.linkUp) {
             return;
         }
-        if (!network.listens(peer.ip)) {
+        if (!network.listens(peer.ip) || network.resets(server.ip(), peer.ip)) {
             if (peer.pingedAt == Peer.NEVER) {
                 peer.pingedAt = now;
             }

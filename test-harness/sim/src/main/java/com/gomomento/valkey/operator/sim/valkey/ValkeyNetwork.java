@@ -39,6 +39,7 @@ public final class ValkeyNetwork {
     private final BeliefPool beliefs = new BeliefPool();
     private final Map<String, Server> byIp = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new HashMap<>();
+    private Optional<Partition> partition = Optional.empty();
     private List<Server> running = List.of();
     private boolean beating;
     private int firstInRound;
@@ -105,11 +106,14 @@ public final class ValkeyNetwork {
         byIp.remove(server.ip());
         running = List.copyOf(byIp.values());
         server.end();
-        for (Server other : running) {
-            other.heartbeat().disconnected(server.ip());
-            if (other.replication().isFrom(server)) {
-                other.replication().disconnect();
-            }
+        ports.accept(server.ip());
+        running.forEach(other -> disconnect(other, server));
+    }
+
+    private static void disconnect(Server server, Server from) {
+        server.heartbeat().disconnected(from.ip());
+        if (server.replication().isFrom(from)) {
+            server.replication().disconnect();
         }
     }
 
@@ -127,6 +131,7 @@ public final class ValkeyNetwork {
     public void thaw(Server server) {
         if (server.isFrozen()) {
             server.freeze(false);
+            ports.accept(server.ip());
             soon(server, () -> wake(server));
         }
     }
@@ -164,9 +169,36 @@ public final class ValkeyNetwork {
         }
     }
 
+    /** Divides the network until {@link #unite}. */
+    public void divide(Partition line) {
+        partition = Optional.of(line);
+        for (Server server : running) {
+            running.stream()
+                    .filter(other -> resets(server.ip(), other.ip()))
+                    .forEach(other -> disconnect(server, other));
+        }
+    }
+
+    /** Ends the partition. */
+    public void unite() {
+        partition = Optional.empty();
+    }
+
+    /** Returns the partition that divides the network now. */
+    public Optional<Partition> partition() {
+        return partition;
+    }
+
+    /** True if a partition ends and refuses all connections between these addresses. */
+    public boolean resets(String oneIp, String otherIp) {
+        return partition.isPresent()
+                && partition.get().effect() == Partition.Effect.RESET
+                && partition.get().separates(oneIp, otherIp);
+    }
+
     /** True if any connection is cut now. */
     public boolean isCut() {
-        return !cuts.isEmpty();
+        return !cuts.isEmpty() || partition.isPresent();
     }
 
     // What servers need from the world
@@ -227,6 +259,9 @@ public final class ValkeyNetwork {
     }
 
     private boolean open(String fromIp, String toIp) {
+        if (partition.isPresent() && partition.get().separates(fromIp, toIp)) {
+            return false;
+        }
         if (cuts.isEmpty()) {
             return true;
         }

@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.valkey.Partition;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** How well one operator can talk to the servers at the moment. At first everything works. */
@@ -11,10 +13,13 @@ final class CommandWeather {
 
     private final TreeSet<String> outOfReach = new TreeSet<>();
     private int lossPerMille;
+    private Optional<Partition> partition = Optional.empty();
+    private boolean inside;
 
     void clear() {
         lossPerMille = 0;
         outOfReach.clear();
+        unite();
     }
 
     /** Loses this share of questions and commands. Commands get lost before or after they took effect. */
@@ -30,8 +35,25 @@ final class CommandWeather {
         outOfReach.remove(ip);
     }
 
+    /** Puts the operator on one side of a partition. */
+    void divide(Partition line, boolean within) {
+        partition = Optional.of(line);
+        inside = within;
+    }
+
+    void unite() {
+        partition = Optional.empty();
+    }
+
     boolean reaches(String ip) {
-        return !outOfReach.contains(ip);
+        return obstacle(ip).isEmpty();
+    }
+
+    /** Returns what happens to the operator's connections to an address; empty if they work. */
+    Optional<Partition.Effect> obstacle(String ip) {
+        return outOfReach.contains(ip)
+                ? Optional.of(Partition.Effect.DROP)
+                : partition.filter(line -> line.inside().contains(ip) != inside).map(Partition::effect);
     }
 
     boolean loses(Dice dice) {

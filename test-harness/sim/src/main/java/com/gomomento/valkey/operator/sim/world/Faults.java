@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
+import com.gomomento.valkey.operator.sim.kubernetes.ReadinessProbes;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizes.Pace;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Ports;
@@ -24,12 +25,16 @@ final class Faults {
 
     private final World world;
     private final Users users;
+    private final Partitions partitions;
     private final List<Runnable> repairs = new ArrayList<>();
     private boolean healed;
 
     Faults(World world) {
         this.world = world;
         this.users = new Users(world);
+        this.partitions = new Partitions(world);
+        Ports ports = world.network().ports();
+        ports.onBacklog(new ReadinessProbes(world.machines(), world.api(), world.timeline(), ports::isFull)::notice);
     }
 
     /** Ends all faults for good. The users' last specs stay. */
@@ -80,6 +85,7 @@ final class Faults {
             case DELETE_SUPPORT ->
                 deleteOne(dice, List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.DISRUPTION_BUDGET));
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
+            case PARTITION -> lasting(dice, 1_000, 70_000, partitions.begin(dice));
             case BY_HAND -> byHand(dice);
             case FALSE_ALARM -> falseAlarm(dice);
             case TAMPER_WITH_USERS -> new UserFaults(world).tamper(dice);

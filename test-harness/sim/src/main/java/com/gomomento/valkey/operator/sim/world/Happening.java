@@ -102,7 +102,9 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** A machine is cordoned, its pods are evicted as fast as their budgets allow, and it comes back when it is empty. */
         DRAIN_MACHINE,
         /** A Node is deleted while its servers run on. The garbage collector calls its pods Failed, and then deletes them. */
-        DELETE_NODE
+        DELETE_NODE,
+        /** The pods of a machine can't reach the others for a while. Each operator is on either side, and all kubelets go on reporting. */
+        PARTITION
     }
 
     @Override

@@ -24,7 +24,8 @@ public final class Scenarios {
             Kind.WISH_USERS,
             Kind.TAMPER_WITH_USERS,
             Kind.DRAIN_MACHINE,
-            Kind.DELETE_NODE);
+            Kind.DELETE_NODE,
+            Kind.PARTITION);
 
     /** Kinds that matter only to full servers. */
     static final List<Kind> OF_MEMORY =

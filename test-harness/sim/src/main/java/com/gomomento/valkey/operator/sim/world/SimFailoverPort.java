@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
+import com.gomomento.valkey.operator.sim.valkey.Partition;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,10 @@ final class SimFailoverPort implements FailoverPort {
     }
 
     private void hungUp(String ip) {
-        if (life.ended() || !weather.reaches(ip)) {
+        if (life.ended()
+                || weather.obstacle(ip)
+                        .filter(effect -> effect != Partition.Effect.RESET)
+                        .isPresent()) {
             return;
         }
         for (Held cluster : held.values()) {
@@ -70,10 +74,19 @@ final class SimFailoverPort implements FailoverPort {
     @Override
     public SortedMap<NodeName, Listening> listening(List<Target> servers) {
         SortedMap<NodeName, Listening> ports = new TreeMap<>();
-        servers.forEach(server -> ports.put(
-                server.name(), weather.reaches(server.ip()) ? network.ports().of(server.ip()) : Listening.SILENT));
+        servers.forEach(server -> ports.put(server.name(), listening(server.ip())));
         valkey.pass(ports.containsValue(Listening.SILENT) ? SILENCE_MILLIS : 1);
         return ports;
+    }
+
+    private Listening listening(String ip) {
+        return weather.obstacle(ip)
+                .map(effect -> switch (effect) {
+                    case DROP -> Listening.SILENT;
+                    case RESET -> new Listening(Listening.Port.REFUSED, Listening.Port.REFUSED);
+                    case STALL -> network.ports().connect(ip);
+                })
+                .orElseGet(() -> network.ports().connect(ip));
     }
 
     @Override

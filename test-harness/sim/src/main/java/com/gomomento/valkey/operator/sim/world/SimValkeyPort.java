@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
+import com.gomomento.valkey.operator.sim.valkey.Partition;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
@@ -84,7 +85,10 @@ final class SimValkeyPort implements ValkeyPort {
     /** Returns the server at a target's address, if it answers this operator now. */
     Optional<Server> reach(Target target) {
         return network.at(target.ip())
-                .filter(server -> weather.reaches(target.ip()) && server.answers() && server.admits(target.password()));
+                .filter(server -> weather.reaches(target.ip())
+                        && server.answers()
+                        && isMeant(target, server)
+                        && server.admits(target.password()));
     }
 
     @Override
@@ -105,6 +109,10 @@ final class SimValkeyPort implements ValkeyPort {
         return reports;
     }
 
+    private static boolean isMeant(Target target, Server server) {
+        return target.mustBe().filter(id -> !id.equals(server.id())).isEmpty();
+    }
+
     private static boolean waitedFor(NodeReport report) {
         return report instanceof Unreachable(Unreachable.Reason reason, String _)
                 && (reason == Unreachable.Reason.TIMEOUT || reason == Unreachable.Reason.HUNG);
@@ -118,12 +126,23 @@ final class SimValkeyPort implements ValkeyPort {
     }
 
     private NodeReport look(Target with, String ip, Set<String> directives) {
-        if (!weather.reaches(ip) || weather.loses(dice)) {
+        Optional<Partition.Effect> obstacle = weather.obstacle(ip);
+        if (obstacle.equals(Optional.of(Partition.Effect.RESET))) {
+            return new Unreachable(Unreachable.Reason.REFUSED, "connection refused");
+        }
+        if (obstacle.equals(Optional.of(Partition.Effect.STALL))
+                && network.ports().of(ip).open()) {
+            return new Unreachable(Unreachable.Reason.HUNG, "no answer within 1 s");
+        }
+        if (obstacle.isPresent() || weather.loses(dice) || network.ports().isFull(ip)) {
             return new Unreachable(Unreachable.Reason.TIMEOUT, "no answer within 1 s");
         }
         Optional<Server> server = network.at(ip);
         if (server.isEmpty()) {
             return new Unreachable(Unreachable.Reason.REFUSED, "connection refused");
+        }
+        if (server.get().answers() && ip.equals(with.ip()) && !isMeant(with, server.get())) {
+            return new Unreachable(Unreachable.Reason.AUTHENTICATION, "another server has the address");
         }
         if (server.get().answers() && !server.get().admits(with.password())) {
             return new Unreachable(Unreachable.Reason.AUTHENTICATION, "WRONGPASS invalid username-password pair");

@@ -1,0 +1,70 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.valkey.Partition;
+import com.gomomento.valkey.operator.sim.valkey.Partition.Effect;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Cuts the pods of one machine off from all others, with each operator on either side. Kubernetes notices nothing. */
+final class Partitions {
+
+    private final World world;
+    private final Set<String> inside = new HashSet<>();
+    private String machine = "";
+
+    Partitions(World world) {
+        this.world = world;
+        // Pods that start during a partition are on the side of their machine, whoever had their address before.
+        world.api().listen(change -> {
+            if (world.network().partition().isPresent() && change.object().key().kind() == Kind.POD) {
+                place(change.object().pod().state());
+            }
+        });
+    }
+
+    private void place(Content.PodState pod) {
+        pod.ip().filter(_ -> !pod.finished()).ifPresent(ip -> {
+            if (pod.machine().equals(Optional.of(machine))) {
+                inside.add(ip);
+            } else {
+                inside.remove(ip);
+            }
+        });
+    }
+
+    /** Begins a partition unless there is one, and returns what ends it. */
+    Runnable begin(Dice dice) {
+        if (world.network().partition().isPresent() || world.machines().up().isEmpty()) {
+            return () -> {};
+        }
+        machine = dice.pick(world.machines().up());
+        inside.clear();
+        world.machines().on(machine).forEach(container -> inside.add(container.ip()));
+        Partition line =
+                new Partition(inside, dice.pick(List.of(Effect.RESET, Effect.RESET, Effect.DROP, Effect.STALL)));
+        world.trace().tell("fault", "PARTITION " + line.effect() + " around " + machine);
+        world.network().divide(line);
+        for (OperatorHost operator : world.operators()) {
+            boolean within = dice.chance(600);
+            world.trace().tell("fault", "an operator is " + (within ? "on " : "not on ") + machine);
+            operator.commandWeather().divide(line, within);
+        }
+        if (line.effect() == Effect.RESET) {
+            world.network().running().forEach(server -> world.network().ports().hangUp(server.ip()));
+        }
+        return () -> end(line);
+    }
+
+    private void end(Partition line) {
+        if (world.network().partition().filter(line::equals).isPresent()) {
+            world.trace().tell("fault", "the partition is over");
+            world.network().unite();
+            world.operators().forEach(operator -> operator.commandWeather().unite());
+        }
+    }
+}

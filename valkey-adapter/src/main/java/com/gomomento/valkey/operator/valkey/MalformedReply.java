@@ -9,6 +9,9 @@ final class MalformedReply extends Exception {
     private static final long serialVersionUID = 1L;
     private static final int SHOWN = 120;
 
+    /** A sentence may quote the server, too. */
+    private static final int LONGEST_SENTENCE = 300;
+
     /**
      * Creates the exception.
      *
@@ -16,11 +19,11 @@ final class MalformedReply extends Exception {
      * @param text the text concerned; the message quotes its first {@value #SHOWN} characters
      */
     MalformedReply(String sentence, String text) {
-        super(sentence + ": '" + printable(text) + "'");
+        super(printable(sentence, LONGEST_SENTENCE) + ": '" + printable(text, SHOWN) + "'");
     }
 
-    private static String printable(String text) {
-        String part = text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
+    private static String printable(String text, int most) {
+        String part = text.length() <= most ? text : text.substring(0, most) + "...";
         return part.replaceAll("\\p{Cntrl}", "?");
     }
 

@@ -38,8 +38,7 @@ import java.util.TreeSet;
  * @param crashes deaths of members soon after their start, by shard
  * @param unsettledSince since when something differs from the spec; empty while nothing does
  * @param moving how slots are shared out among the present number of shards; empty if they are even by number
- * @param setbacks moves of slots and hand-overs that failed after a server had agreed to them, by their two ends or by the
- *     primary
+ * @param setbacks steps that failed after they were agreed to, and waits that have a limit, by keys that their rules choose
  * @param directives what servers said to new directives, by member, while that matters
  * @param doubt about a new spec that was seen to fail and that no member runs with
  * @param disowned slots that views give to nodes which don't have them
@@ -292,7 +291,7 @@ public record Ledger(
     }
 
     /**
-     * Moves of slots between two nodes, or hand-overs of one primary, that failed in a row.
+     * Steps of one kind that failed in a row, such as the hand-overs of one primary. A wait counts as one, noticed when it began.
      *
      * @param count how many, 1 or more
      * @param noticedAt when the last failure was noticed

@@ -11,10 +11,12 @@ import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;
 import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
+import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Instant;
 import java.util.Optional;
@@ -60,7 +62,7 @@ final class NextLedger {
                 ? Optional.empty()
                 : situation.ledger().unsettledSince().or(() -> Optional.of(situation.now()));
         next.moving = moving(situation, draft);
-        next.setbacks = setbacks(situation);
+        next.setbacks = setbacks(situation, draft);
         next.directives = directives(declared);
         next.doubt = UnprovenSpec.next(doubt, situation);
         next.disowned = situation.slotsMove()
@@ -95,10 +97,12 @@ final class NextLedger {
                         shards, remaining, before.map(Ledger.Moving::sizes).orElse(SlotSizes.UNKNOWN))));
     }
 
-    private static SortedMap<String, Ledger.Setback> setbacks(Situation situation) {
+    private static SortedMap<String, Ledger.Setback> setbacks(Situation situation, Draft draft) {
         SortedMap<String, Ledger.Setback> setbacks = FailedMoves.remember(situation);
         setbacks.putAll(FailedHandovers.remember(situation));
         setbacks.putAll(ResizeTries.remember(situation));
+        setbacks.putAll(SlowSyncs.remember(situation));
+        setbacks.putAll(LongWait.remember(situation, draft));
         return setbacks;
     }
 

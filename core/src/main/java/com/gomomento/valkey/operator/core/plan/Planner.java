@@ -46,6 +46,7 @@ import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.plan.status.Advice;
 import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
+import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
 import com.gomomento.valkey.operator.core.plan.status.StatusWriter;
@@ -234,6 +235,7 @@ public final class Planner {
                 && !(draft.actions().isEmpty() && draft.reasons().isEmpty())) {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
         }
+        LongWait.tell(situation, draft);
         ClusterStatus status = StatusWriter.of(situation, draft);
         tellTransition(situation, status, draft);
         heartbeat.explain(status, draft, ledger);

@@ -11,6 +11,8 @@ import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
  * Gap: a server could be killed for memory by a copy that nobody has planned, as after a replica was cut off.
  *
  * <p>Action: set the operator's defaults for copies at run time. A primary that lacks memory lets its replicas wait until it has more.
+ * Full syncs that keep failing wait ever longer.
  *
  * <p>Evidence: what the server reports. What the user sets stays.
  *
@@ -100,8 +103,12 @@ public final class SafeCopiesRule implements Rule {
         if (!member.ownsSlots() || situation.shardOf(member).standing().size() == 1) {
             return OPEN;
         }
+        long pause = SlowSyncs.pause(member, situation).map(Duration::toSeconds).orElse(0L);
         if (CopyRoom.isLacking(member, situation)) {
-            return CLOSED;
+            return pause > Long.parseLong(CLOSED) ? Long.toString(pause) : CLOSED;
+        }
+        if (pause > 0) {
+            return Long.toString(pause);
         }
         boolean tight = CLOSED.equals(told.get(WAIT)) && !CopyRoom.isAmple(member, situation);
         return tight && !CopyRoom.isCopied(member, situation) ? CLOSED : OPEN;

@@ -59,6 +59,11 @@ public final class CopyRoom {
         return needed(held(source), source, situation);
     }
 
+    /** Returns how many seconds a full copy from a live member should take. */
+    static double seconds(Member source, Situation situation) {
+        return MemoryBudget.copySeconds(held(source), cpu(source, situation));
+    }
+
     private static long held(Member source) {
         return MemoryBudget.held(source.answer().orElseThrow().memory().residentBytes());
     }

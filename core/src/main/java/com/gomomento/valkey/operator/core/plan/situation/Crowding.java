@@ -100,7 +100,7 @@ public final class Crowding {
         }
         SortedSet<String> usable = usable(like.get());
         String among = Fingerprint.of(usable.toString()).hex();
-        if (situation.live().stream().anyMatch(member -> wasTried(member, among))) {
+        if (situation.live().stream().anyMatch(member -> wasTried(member, among) || runsWhereItMustNot(member))) {
             return Optional.empty();
         }
         String note = situation.now().getEpochSecond() + " " + among;
@@ -137,6 +137,11 @@ public final class Crowding {
         // Kubernetes takes most of a minute to notice a dead machine.
         usable.removeAll(machines(situation.members().values().stream().filter(situation.missing()::isEndUnconfirmed)));
         return usable;
+    }
+
+    /** Something overrules the affinity of pods, for example a webhook. Each further move would end in the same place. */
+    private static boolean runsWhereItMustNot(Member member) {
+        return member.machine().filter(member.avoids()::contains).isPresent();
     }
 
     private boolean wasTried(Member member, String among) {

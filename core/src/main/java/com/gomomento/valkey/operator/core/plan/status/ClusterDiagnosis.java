@@ -13,8 +13,10 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,6 +46,7 @@ final class ClusterDiagnosis {
                     "waiting for " + Count.of(unready.size(), "pod") + " to be Ready: " + joined(unready));
         }
         tellCrashes(situation, draft);
+        tellSlowSyncs(situation, draft);
         tellClosedPort(situation, draft);
         tellUnserved(situation, draft);
         // Before all servers run, they can't agree. Asking them ten times a second would only slow their start.
@@ -100,6 +103,26 @@ final class ClusterDiagnosis {
                                         + LastWords.explained(
                                                 crashes.lastWords(),
                                                 situation.spec().server().version())));
+    }
+
+    private static void tellSlowSyncs(Situation situation, Draft draft) {
+        for (Shard shard : situation.shards().values()) {
+            shard.owner()
+                    .ifPresent(
+                            primary -> shard.standing().stream()
+                                    .filter(replica -> replica.loads()
+                                            || (replica.live() && !replica.inSync() && !replica.is(primary)))
+                                    .forEach(
+                                            replica -> SlowSyncs.overdueSince(replica, primary, situation)
+                                                    .ifPresent(
+                                                            since -> draft.because(
+                                                                    Reason.Kind.BLOCKED,
+                                                                    "replica " + replica.name()
+                                                                            + " has not finished a full sync from "
+                                                                            + primary.name() + " since "
+                                                                            + since.truncatedTo(ChronoUnit.SECONDS)
+                                                                            + "; the logs of both pods have the cause, often a client-output-buffer-limit or repl-timeout that is too small"))));
+        }
     }
 
     private static void tellClosedPort(Situation situation, Draft draft) {

@@ -1,0 +1,47 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Calls for a person if the operator has waited for the same things for long. Many waits have no next step that is safe, and their
+ * messages read like ordinary progress.
+ */
+public final class LongWait {
+
+    /** Kubernetes has given up a lost node by then, and the longest pause between two tries is over. */
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    private LongWait() {}
+
+    /** Advises users if the reasons of this plan have not changed for too long. */
+    public static void tell(Situation situation, Draft draft) {
+        remember(situation, draft).values().stream()
+                .map(Setback::noticedAt)
+                .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
+                .forEach(since ->
+                        draft.advise("the operator has made no progress since " + since.truncatedTo(ChronoUnit.SECONDS)
+                                + " and goes on waiting; status.message says for what"));
+    }
+
+    /** Returns since when the reasons are those of this plan. A cluster that is paused or Invalid waits for its user, who knows. */
+    public static SortedMap<String, Setback> remember(Situation situation, Draft draft) {
+        SortedMap<String, Setback> next = new TreeMap<>();
+        List<Reason> reasons = draft.reasons();
+        if (!reasons.isEmpty()
+                && reasons.stream()
+                        .noneMatch(
+                                reason -> reason.kind() == Reason.Kind.PAUSED || reason.kind() == Reason.Kind.INPUT)) {
+            String key = "waits/" + reasons.stream().map(Reason::text).toList().hashCode();
+            next.put(key, situation.ledger().setbacks().getOrDefault(key, new Setback(1, situation.now())));
+        }
+        return next;
+    }
+}

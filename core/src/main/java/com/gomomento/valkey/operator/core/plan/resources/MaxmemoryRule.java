@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -45,7 +46,7 @@ public final class MaxmemoryRule implements Rule {
                 long allowed = ShardMemory.maxmemory(member, situation);
                 // A server holds less before its pod shrinks or is replaced by a smaller one.
                 boolean shrinks = mayShrink && limits.usersMaxmemory().isEmpty() && ofSpec < limits.maxmemoryAsMade();
-                set(member, shrinks ? Math.min(allowed, ofSpec) : allowed, situation, draft);
+                set(member, limits, shrinks ? Math.min(allowed, ofSpec) : allowed, situation, draft);
             });
             if (ShardMemory.isTooSmall(member, situation)) {
                 tellTooSmall(member, situation, draft);
@@ -53,12 +54,15 @@ public final class MaxmemoryRule implements Rule {
         }
     }
 
-    private static void set(Member member, long wanted, Situation situation, Draft draft) {
+    private static void set(Member member, PodLimits limits, long wanted, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         Shard shard = situation.shardOf(member);
         long present = ShardMemory.present(member);
-        boolean follows =
-                present != wanted || ShardMemory.differs(shard, situation) || !ShardMemory.isComplete(shard, situation);
+        // The note goes only when nothing is left to undo. A pod of the shard may be half way to a new size.
+        boolean follows = present != wanted
+                || wanted != limits.maxmemory()
+                || ShardMemory.differs(shard, situation)
+                || !ShardMemory.isComplete(shard, situation);
         if (follows != RunningDirectives.followsLimits(pod)) {
             MemberSize.note(pod, Map.of(Markers.FOLLOWS_LIMITS, follows ? "true" : ""), draft);
         }

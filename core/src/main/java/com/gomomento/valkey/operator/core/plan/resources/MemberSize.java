@@ -32,7 +32,7 @@ final class MemberSize {
     /** A copy that takes less time needs less memory. */
     private static final long CPU_FOR_COPIES = 1000;
 
-    /** More memory is asked for in eighths of what the pod was made with, so that a changing load does not resize it again and again. */
+    /** More memory is asked for in eighths of what the pod has of its own, so that a changing load does not resize it again and again. */
     private static final int STEPS = 8;
 
     private final Member member;
@@ -64,7 +64,8 @@ final class MemberSize {
             return noted > 0;
         }
         long wanted = CopyRoom.generous(member, situation);
-        long step = Math.max(1, made.memoryBytes() / STEPS);
+        long step = Math.max(
+                1, ShardMemory.limits(member, situation).orElseThrow().own().memoryBytes() / STEPS);
         long memory = Math.max(noted, (wanted + step - 1) / step * step);
         if (memory > noted) {
             noteSize(pod, memory, situation, draft);
@@ -82,8 +83,9 @@ final class MemberSize {
     /** Returns why a pod does not get the memory for a copy that it notes, in Kubernetes' words; empty if nothing is known against it. */
     static Optional<String> refusalOfRoom(PodView pod, Situation situation) {
         Optional<Resources> resources = ServerConfig.resources(pod);
-        if (resources.filter(Resources::limitsBoth).isEmpty()
-                && (resources.isPresent() || pod.annotations().containsKey(Markers.ADOPTED))) {
+        if (resources
+                .map(made -> !made.limitsBoth() && pod.sizing().isEmpty())
+                .orElse(pod.annotations().containsKey(Markers.ADOPTED))) {
             return Optional.of("only pods that this operator made with both cpu and memory are resized");
         }
         return pod.sizing().isEmpty()

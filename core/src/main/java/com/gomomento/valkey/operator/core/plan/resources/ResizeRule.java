@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
@@ -106,7 +107,11 @@ public final class ResizeRule implements Rule {
         if (made.isEmpty()) {
             return;
         }
-        if (pod.sizing().isEmpty() || !made.get().limitsBoth()) {
+        // A pod that has its limits from others can borrow memory, too, and its note says which size is its own.
+        boolean lacksNote = !made.get().limitsBoth()
+                && CopyRoom.noted(pod) > 0
+                && SizeNote.of(pod).isEmpty();
+        if (pod.sizing().isEmpty() || lacksNote) {
             if (CopyRoom.noted(pod) > 0 && situation.inputs().hasCurrentTemplate(member)) {
                 MemberSize.noteSize(pod, 0, situation, draft);
             }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -97,6 +98,49 @@ class OtherLimitsTest {
                 .fault(40_000, "eviction", OtherLimitsTest::evictOne));
 
         assertThat(pods(result)).isEqualTo(5);
+    }
+
+    @Test
+    void aPodUnderALimitRangeBorrowsMemoryForAFullSync() {
+        Course.Result result = passes(cache(8, Resizing.COMPLETE, 20_000, 50_000)
+                .fault(0, "no resources", wish(Optional.empty(), Optional.empty(), Map.of()))
+                .fault(0, "LimitRange", newPodsGet(128))
+                .fault(40_000, "eviction", OtherLimitsTest::evictOne));
+
+        assertThat(count(result, "resizing Pod in place")).isPositive();
+    }
+
+    /** Drawn faults and changes, while a webhook gives each pod up to 48 MiB more or less than it asks for. */
+    @Test
+    void otherLimitsAmongOtherFaults() {
+        // In world 162, the pods of a shard get a new size of the spec one after the other.
+        List<String> failures = LongStream.iterate(162, seed -> seed + 1)
+                .mapToObj(Scenarios::drawWithMemory)
+                .filter(scenario -> scenario.memory().evicts()
+                        && scenario.clusters().stream()
+                                        .mapToInt(plan -> plan.shards() * (1 + plan.replicas()))
+                                        .sum()
+                                <= 6)
+                .limit(Long.getLong("worlds", 5))
+                .flatMap(scenario -> {
+                    Dice dice = new Dice(scenario.seed());
+                    return new Experiment(scenario)
+                                    .fault(
+                                            0,
+                                            "webhook",
+                                            truth -> truth.api()
+                                                    .admission()
+                                                    .mutateNewPods((_, asked) -> new Limits(
+                                                            asked.cpuMillis(),
+                                                            asked.memoryBytes() + (dice.below(7) - 3) * 16 * MIB)))
+                                    .run()
+                                    .violation()
+                                    .stream()
+                                    .map(violation -> scenario.seed() + ": " + violation.getMessage());
+                })
+                .toList();
+
+        assertThat(failures).isEmpty();
     }
 
     @ParameterizedTest

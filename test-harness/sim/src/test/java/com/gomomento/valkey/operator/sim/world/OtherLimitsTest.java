@@ -132,7 +132,7 @@ class OtherLimitsTest {
                                                     .admission()
                                                     .mutateNewPods((_, asked) -> new Limits(
                                                             asked.cpuMillis(),
-                                                            asked.memoryBytes() + (dice.below(7) - 3) * 16 * MIB)))
+                                                            asked.memoryBytes() + (dice.below(7) - 3) * 16L * MIB)))
                                     .run()
                                     .violation()
                                     .stream()

@@ -105,12 +105,7 @@ final class ActionExecutor {
                 return result;
             }
         }
-        Creation creation = writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member));
-        if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
-                && PodTemplate.IDS.stream().anyMatch(words::contains)) {
-            creation = writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, false));
-        }
-        return switch (creation) {
+        return switch (PodCreation.create(writer, owner, member)) {
             case Creation.Made _ -> new ActionResult.Applied();
             case Creation.Existed(KubeObject pod)
             when pod.terminating() -> OwnedWriter.terminating(ResourceKind.POD, name);

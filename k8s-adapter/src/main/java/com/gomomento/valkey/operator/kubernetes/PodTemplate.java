@@ -64,11 +64,17 @@ final class PodTemplate {
     private PodTemplate() {}
 
     static Map<String, Object> pod(ClusterDeclaration owner, CreateMember member) {
-        return pod(owner, member, true);
+        return pod(owner, member, true, true);
     }
 
-    /** Without {@code fixedIds}, the platform has to choose user and group, as OpenShift does. */
-    static Map<String, Object> pod(ClusterDeclaration owner, CreateMember member, boolean fixedIds) {
+    /**
+     * Returns the pod.
+     *
+     * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
+     * @param exporterLogsIn whether the Secret with the exporter's password file exists
+     */
+    static Map<String, Object> pod(
+            ClusterDeclaration owner, CreateMember member, boolean fixedIds, boolean exporterLogsIn) {
         ClusterKey key = owner.key();
         PodOptions options = owner.podOptions();
         Map<String, Object> spec = spec(key, member);
@@ -76,7 +82,7 @@ final class PodTemplate {
         member.spec()
                 .server()
                 .exporter()
-                .ifPresent(exporter -> spec.put("initContainers", List.of(ExporterContainer.of(exporter, member))));
+                .ifPresent(exporter -> ExporterContainer.addTo(spec, member.spec(), exporter, exporterLogsIn));
         spec.put("securityContext", podSecurity(fixedIds));
         options.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
         if (!options.imagePullSecrets().isEmpty()) {
@@ -114,20 +120,7 @@ final class PodTemplate {
         spec.put("automountServiceAccountToken", false);
         spec.put("enableServiceLinks", false);
 
-        spec.put(
-                "volumes",
-                withTls(
-                        member,
-                        volumes(key),
-                        Map.of(
-                                "name",
-                                "tls",
-                                "secret",
-                                Map.of(
-                                        "secretName",
-                                        Names.certificates(key).name(),
-                                        "defaultMode",
-                                        READABLE_BY_GROUP))));
+        spec.put("volumes", withTls(member, volumes(key), secretVolume("tls", Names.certificates(key))));
         spec.put("topologySpreadConstraints", PodPlacement.spread(key, member));
         spec.put("affinity", PodPlacement.affinity(key, member));
         if (!placement.nodeSelector().isEmpty()) {
@@ -250,6 +243,10 @@ final class PodTemplate {
                         Map.of("name", Names.serverConfig(key).name(), "defaultMode", READABLE_BY_GROUP)),
                 Map.of("name", "directives", "downwardAPI", directives()),
                 Map.of("name", "access", "secret", access(key)));
+    }
+
+    static Map<String, Object> secretVolume(String name, ObjectName secret) {
+        return Map.of("name", name, "secret", Map.of("secretName", secret.name(), "defaultMode", READABLE_BY_GROUP));
     }
 
     /** Mounts only the two files. The server doesn't need the passwords that are in the same Secret. */

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Containers' processes as this machine sees them, found through the cgroup of the container and by no name, so that only
@@ -40,11 +42,20 @@ public final class HostProcesses {
 
     /** The processes of a pod's containers, its pause container left out; empty when none runs. */
     public List<Long> of(Pod pod) {
+        return of(pod, PodStatus::getContainerStatuses);
+    }
+
+    /** Those of a pod's sidecars, such as the exporter. Kubernetes lists them among the init containers. */
+    public List<Long> ofSidecars(Pod pod) {
+        return of(pod, PodStatus::getInitContainerStatuses);
+    }
+
+    private List<Long> of(Pod pod, Function<PodStatus, List<ContainerStatus>> containers) {
         List<Long> pids = new ArrayList<>();
         if (pod.getStatus() == null || pod.getSpec().getNodeName() == null) {
             return pids;
         }
-        for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
+        for (ContainerStatus container : containers.apply(pod.getStatus())) {
             String id = container.getContainerID();
             if (id != null) {
                 pids.addAll(inContainer(pod, id.substring(id.lastIndexOf('/') + 1)));

@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Looks for one namespace's secrets where none may be (invariant S19): the operator's lines, the pods' own logs, statuses,
- * Events, pods, ConfigMaps, and the arguments and environments of the servers' and the operator's processes.
+ * Events, pods, ConfigMaps, and the arguments and environments of the servers', exporters' and operator's processes.
  */
 public final class SecretScan {
 
@@ -141,7 +141,9 @@ public final class SecretScan {
     }
 
     private void processes(Pod pod, BiConsumer<String, String> reader) {
-        for (long pid : bench.processes().of(pod)) {
+        List<Long> pids = new ArrayList<>(bench.processes().of(pod));
+        pids.addAll(bench.processes().ofSidecars(pod));
+        for (long pid : pids) {
             for (String file : List.of("cmdline", "environ")) {
                 reader.accept(file + " of a process of " + pod.getMetadata().getName(), procFile(pid, file));
             }

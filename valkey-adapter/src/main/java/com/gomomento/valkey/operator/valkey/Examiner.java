@@ -9,6 +9,8 @@ import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.RSAPrivateCrtKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds in TLS files what would keep a server from starting, or its peers from accepting it. */
 final class Examiner {
@@ -70,9 +73,24 @@ final class Examiner {
                 !text.contains("BEGIN ENCRYPTED") && !text.contains(",ENCRYPTED"),
                 "tls.key is encrypted, allowed is a key without a passphrase");
         require(Pem.has(text, Pem.KEY), "tls.key is not valid PEM");
-        Optional<PrivateKey> key = Pem.key(text, partner).filter(read -> matches(read, partner));
+        Optional<PrivateKey> key = Pem.key(text, partner).filter(read -> isOfUsualSize(read) && matches(read, partner));
         require(key.isPresent(), "tls.key does not match the first certificate in tls.crt");
         return key.orElseThrow();
+    }
+
+    /** The JDK limits only the modulus of an RSA key. Signing with other numbers of any size would take minutes. */
+    private static boolean isOfUsualSize(PrivateKey key) {
+        if (key instanceof RSAPrivateCrtKey rsa) {
+            return Stream.of(
+                            rsa.getPrimeP(),
+                            rsa.getPrimeQ(),
+                            rsa.getPrimeExponentP(),
+                            rsa.getPrimeExponentQ(),
+                            rsa.getCrtCoefficient(),
+                            rsa.getPrivateExponent())
+                    .allMatch(number -> number.compareTo(rsa.getModulus()) < 0);
+        }
+        return !(key instanceof RSAPrivateKey rsa) || rsa.getPrivateExponent().compareTo(rsa.getModulus()) < 0;
     }
 
     private static boolean matches(PrivateKey key, PublicKey partner) {

@@ -32,11 +32,15 @@ final class LoadReader {
             Role role = ReportReader.role(info);
             long imported = info.orZero("total_net_cluster_slot_import_bytes");
             long exported = info.orZero("total_net_cluster_slot_export_bytes");
+            double cpuSeconds = info.decimal("used_cpu_user") + info.decimal("used_cpu_sys");
+            if (!Double.isFinite(cpuSeconds)) {
+                return Optional.empty();
+            }
             return Optional.of(new LoadSample(
                     info.text("run_id"),
                     takenAt,
                     info.count("server_time_usec"),
-                    info.decimal("used_cpu_user") + info.decimal("used_cpu_sys"),
+                    cpuSeconds,
                     memory.usedBytes(),
                     memory.maxBytes(),
                     commands(info, role),

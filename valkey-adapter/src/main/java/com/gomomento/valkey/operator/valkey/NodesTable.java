@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +50,9 @@ record NodesTable(NodeId self, Beliefs view) {
      * that do all views fit into memory.
      */
     static final class Known {
-        private final Map<List<String>, Line> lines = new ConcurrentHashMap<>();
+        /** By their text, because the map finds a string quickly even if many have one hash code. */
+        private final Map<String, Line> lines = new ConcurrentHashMap<>();
+
         private final Map<Set<Line>, Beliefs> views = new ConcurrentHashMap<>();
     }
 
@@ -91,7 +94,7 @@ record NodesTable(NodeId self, Beliefs view) {
                 selves.add(fields.get(0));
                 fields.set(2, String.join(",", flags));
             }
-            if (!lines.add(line(List.copyOf(fields), known))) {
+            if (!lines.add(line(fields, known))) {
                 throw new MalformedReply("CLUSTER NODES has a line twice", raw);
             }
         }
@@ -109,10 +112,11 @@ record NodesTable(NodeId self, Beliefs view) {
     }
 
     private static Line line(List<String> fields, Known known) throws MalformedReply {
-        Line line = known.lines.get(fields);
+        String text = String.join(" ", fields);
+        Line line = known.lines.get(text);
         if (line == null) {
             Line read = new Line(member(fields));
-            Line first = known.lines.putIfAbsent(fields, read);
+            Line first = known.lines.putIfAbsent(text, read);
             line = first == null ? read : first;
         }
         return line;
@@ -177,7 +181,9 @@ record NodesTable(NodeId self, Beliefs view) {
     }
 
     private static Set<String> flags(String field) {
-        Set<String> flags = Set.of(field.split(",", -1));
+        List<String> words = List.of(field.split(",", -1));
+        Set<String> flags = new TreeSet<>(words);
+        require(flags.size() == words.size(), "a flag comes twice");
         require(
                 flags.stream().allMatch(flag -> FLAG.matcher(flag).matches()),
                 "flags must be lower-case words with commas between them");

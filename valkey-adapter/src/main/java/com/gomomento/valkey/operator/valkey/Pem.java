@@ -26,6 +26,7 @@ final class Pem {
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
+    private static final byte NO_LENGTH = (byte) 0x80;
 
     private Pem() {}
 
@@ -70,10 +71,14 @@ final class Pem {
                 + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der) + "\n-----END " + label + "-----\n";
     }
 
-    /** Returns nothing for bad base64, which no reader of DER takes. */
+    /**
+     * Returns nothing, which no reader of DER takes, for bad base64 and for anything but a sequence with a length. The JDK reads a
+     * sequence without one by recursion, and anything else as PEM once more.
+     */
     private static byte[] decode(String base64) {
         try {
-            return Base64.getMimeDecoder().decode(base64);
+            byte[] der = Base64.getMimeDecoder().decode(base64);
+            return der.length > 2 && der[0] == SEQUENCE && der[1] != NO_LENGTH ? der : new byte[0];
         } catch (IllegalArgumentException e) {
             return new byte[0];
         }

@@ -38,11 +38,7 @@ public final class Spelling {
         Directive.Type type = Directive.of(name)
                 .map(Directive::type)
                 .orElse(name.contains(".") ? Directive.Type.TEXT : Directive.Type.LIST);
-        String text = typed.strip();
-        // A line from a file that was pasted together with its name.
-        while (text.startsWith(name + " ") && type != Directive.Type.TEXT) {
-            text = text.substring(name.length()).strip();
-        }
+        String text = type == Directive.Type.TEXT ? typed.strip() : withoutName(name, typed.strip());
         List<String> arguments = arguments(text);
         String plain = String.join(" ", arguments).strip().toLowerCase(Locale.ROOT);
         return switch (type) {
@@ -61,6 +57,19 @@ public final class Spelling {
                         .map(Spelling::quoted)
                         .collect(Collectors.joining(" "));
         };
+    }
+
+    /** A line from a file may have been pasted together with its name. */
+    private static String withoutName(String name, String text) {
+        String prefix = name + " ";
+        int from = 0;
+        while (text.startsWith(prefix, from)) {
+            from += prefix.length();
+            while (from < text.length() && Character.isWhitespace(text.charAt(from))) {
+                from++;
+            }
+        }
+        return text.substring(from);
     }
 
     /** Returns what a server reads from a value in its file. */

@@ -36,6 +36,7 @@ class RightsIT {
                     "reads past the mirror before a write that must not rest on old news"),
             Map.entry("valkeynodes.valkey.gomomento.com get", "reads past the mirror after a conflict"),
             Map.entry("secrets delete", "only a rotation of the internal passwords, which UsersIT makes"),
+            Map.entry("namespaces get", "only a ValkeyConfig with a namespaceSelector, as in RestrictedConfigIT"),
             Map.entry("events patch", "only an Event that comes twice, as in EventsIT"),
             Map.entry("configmaps delete", "only an adoption, as in AdoptionIT"),
             Map.entry("valkeyclusters.valkey.gomomento.com patch", "only an adoption, as in AdoptionIT"),

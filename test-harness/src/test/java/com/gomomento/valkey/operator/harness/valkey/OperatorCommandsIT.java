@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,7 +24,7 @@ class OperatorCommandsIT extends RealServers {
         assertThat(Stream.concat(allowed.withKeys().stream(), allowed.withoutKeys().stream()))
                 .contains("info", "config|set", "migrate")
                 .filteredOn(name -> !name.startsWith("cluster|") && !needsNoRight(name))
-                .filteredOn(name -> !source.contains(asInSource(name)))
+                .filteredOn(name -> !asInSource(name).matcher(source).find())
                 .as("allowed, but never sent")
                 .isEmpty();
     }
@@ -33,8 +34,9 @@ class OperatorCommandsIT extends RealServers {
         return name.matches("auth|hello|quit|reset");
     }
 
-    private static String asInSource(String name) {
-        return "(\"" + name.toUpperCase(Locale.ROOT).replace("|", "\",\"") + "\"";
+    /** The command's words as literals, but not after another such word: CONFIG GET is no reason to allow GET. */
+    private static Pattern asInSource(String name) {
+        return Pattern.compile("(?<![A-Z]\",)\"" + name.toUpperCase(Locale.ROOT).replace("|", "\",\"") + "\"");
     }
 
     /** Returns all sources of the adapter, without blanks. */

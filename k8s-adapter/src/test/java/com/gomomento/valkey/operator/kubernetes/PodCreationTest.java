@@ -14,9 +14,11 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The exporter's password reaches it as a file, and trouble with that file holds up no server. */
@@ -82,6 +84,26 @@ class PodCreationTest {
         assertThat(created.get("pods"))
                 .contains("REDIS_PASSWORD_FILE", "orders-exporter-mounted")
                 .doesNotContain("secretKeyRef", "secretRef", "same");
+    }
+
+    @Test
+    void bothContainersAreLockedDownAndHaveTheNamedImages() throws IOException {
+        create();
+        KubeObject spec = new KubeObject(
+                        Json.read(created.getOrDefault("pods", "{}").getBytes(StandardCharsets.UTF_8)))
+                .at("spec");
+        List<KubeObject> containers = Stream.of("initContainers", "containers")
+                .flatMap(kind -> spec.objects(kind).stream())
+                .toList();
+        assertThat(containers)
+                .extracting(container -> container.text("image").orElseThrow())
+                .containsExactly("exporter:1", "docker.io/valkey/valkey:9.1.2");
+        assertThat(containers)
+                .allSatisfy(
+                        container -> assertThat(container.at("securityContext").fields())
+                                .containsEntry("readOnlyRootFilesystem", true)
+                                .containsEntry("allowPrivilegeEscalation", false)
+                                .containsEntry("capabilities", Map.of("drop", List.of("ALL"))));
     }
 
     @Test

@@ -32,15 +32,11 @@ final class LoadReader {
             Role role = ReportReader.role(info);
             long imported = info.orZero("total_net_cluster_slot_import_bytes");
             long exported = info.orZero("total_net_cluster_slot_export_bytes");
-            double cpuSeconds = info.decimal("used_cpu_user") + info.decimal("used_cpu_sys");
-            if (!Double.isFinite(cpuSeconds)) {
-                return Optional.empty();
-            }
             return Optional.of(new LoadSample(
                     info.text("run_id"),
                     takenAt,
                     info.count("server_time_usec"),
-                    cpuSeconds,
+                    info.decimal("used_cpu_user") + info.decimal("used_cpu_sys"),
                     memory.usedBytes(),
                     memory.maxBytes(),
                     commands(info, role),
@@ -56,7 +52,8 @@ final class LoadReader {
                     role,
                     imported + calls(info, "restore-asking"),
                     info.orZero("master_repl_offset")));
-        } catch (MalformedReply e) {
+        } catch (MalformedReply | IllegalArgumentException e) {
+            // A sample refuses sums that have overflowed.
             return Optional.empty();
         }
     }

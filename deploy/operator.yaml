@@ -66,6 +66,10 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list, watch]
+  # Reads a namespace's labels if a ValkeyConfig has a namespaceSelector. Without it, clusters with such a ValkeyConfig are refused.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   # Tells of scaling, failovers and other turning points.
   - apiGroups: [""]
     resources: [events]

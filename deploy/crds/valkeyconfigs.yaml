@@ -54,6 +54,64 @@ spec:
                     Name of a ValkeyImage. Required here or in a base. Up to 253 characters. Example: valkey-9-1
                   minLength: 1
                   maxLength: 253
+                namespaceSelector:
+                  type: object
+                  description: >-
+                    Only clusters in namespaces with these labels may use this ValkeyConfig, or one that inherits from it. If it is
+                    not set or empty, all may.
+                  x-kubernetes-map-type: atomic
+                  properties:
+                    matchLabels:
+                      type: object
+                      description: >-
+                        Labels that the namespace must all have. Up to 64 entries. Example: {team: shop}
+                      maxProperties: 64
+                      additionalProperties:
+                        type: string
+                        maxLength: 63
+                    matchExpressions:
+                      type: array
+                      description: Requirements that the namespace must all meet. Up to 64 items.
+                      maxItems: 64
+                      items:
+                        type: object
+                        required: [key, operator]
+                        x-kubernetes-validations:
+                          - rule: (self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)
+                            message: In and NotIn must have values, and Exists and DoesNotExist must have none
+                        properties:
+                          key:
+                            type: string
+                            description: >-
+                              Name of the label. Up to 317 characters. Example: kubernetes.io/metadata.name
+                            minLength: 1
+                            maxLength: 317
+                          operator:
+                            type: string
+                            description: How the label is compared with the values.
+                            enum: [In, NotIn, Exists, DoesNotExist]
+                          values:
+                            type: array
+                            description: >-
+                              Values for In and NotIn. Up to 256 items. Example: [shop, billing]
+                            maxItems: 256
+                            items:
+                              type: string
+                              maxLength: 63
+                maxShards:
+                  type: integer
+                  description: >-
+                    The most shards that a cluster may ask for, in spec.shards or spec.autoscaling.maxShards. The limit of a base
+                    applies, too. From 1 to 500. Example: 6
+                  minimum: 1
+                  maximum: 500
+                maxReplicasPerShard:
+                  type: integer
+                  description: >-
+                    The most replicas per shard that a cluster may ask for. The limit of a base applies, too. From 0 to 499.
+                    Example: 2
+                  minimum: 0
+                  maximum: 499
                 resources:
                   type: object
                   description: CPU and memory of each member, both as request and as limit. What is set neither here nor in a base has no limit.
@@ -91,7 +149,7 @@ spec:
                       pattern: '^[!-~]{1,128}$'
                     passwordSecretRef:
                       type: object
-                      description: The password of that user. It is read when the exporter starts.
+                      description: The password of that user. It is read when a pod is created.
                       required: [name]
                       properties:
                         name:

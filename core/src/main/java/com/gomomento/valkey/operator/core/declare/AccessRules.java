@@ -32,10 +32,18 @@ final class AccessRules {
     private static final Pattern CATEGORY = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z0-9_.-]+(\\|[A-Za-z0-9_.:-]+)?");
 
+    /** In characters. A role counts once for each permission that names it, so a short spec can ask for very long rules. */
+    private static final int MOST_RULES = 512 << 10;
+
+    /** In bytes. Valkey takes no longer argument from a client that has not logged in. */
+    private static final int LONGEST_PASSWORD = 16 << 10;
+
     private final Catalog catalog;
     private final Problems problems;
     private final Map<String, String> listedIn = new HashMap<>();
     private final List<AclUser> resolved = new ArrayList<>();
+    private final Map<UserDeclaration.SecretKey, List<String>> hashed = new HashMap<>();
+    private long length;
 
     AccessRules(Catalog catalog, Problems problems) {
         this.catalog = catalog;
@@ -55,6 +63,11 @@ final class AccessRules {
                         V06Errors.duplicate(printable(user.username())));
             }
             resolved.add(resolve(where, user));
+            if (length > MOST_RULES) {
+                problems.add("the rules of all users have more than " + (MOST_RULES >> 10)
+                        + " KiB with their roles written out; use fewer permissions, patterns or commands");
+                return;
+            }
         }
     }
 
@@ -81,9 +94,17 @@ final class AccessRules {
         }
         List<String> hashes = Stream.concat(
                         user.passwordHashes().stream().map(hash -> hash.toLowerCase(Locale.ROOT)),
-                        user.passwordSecretRefs().stream().flatMap(reference -> hashes(username, reference)))
+                        user.passwordSecretRefs().stream()
+                                .flatMap(reference ->
+                                        hashed
+                                                .computeIfAbsent(
+                                                        reference,
+                                                        _ -> hashes(username, reference)
+                                                                .toList())
+                                                .stream()))
                 .toList();
         List<String> rules = user.permissions().stream()
+                .takeWhile(_ -> length <= MOST_RULES)
                 .map(permission -> rule(where, username, permission))
                 .filter(rule -> !rule.isEmpty())
                 .toList();
@@ -99,13 +120,20 @@ final class AccessRules {
         String field = "passwordSecretRefs of user '" + printable(username) + "' names Secret '"
                 + printable(reference.name()) + "'";
         if (secret == null) {
-            problems.add(field + ", and there is no Secret of that name in the cluster's namespace");
+            problems.add(catalog.tenant()
+                    .unreadSecret(reference.name())
+                    .orElse(field + ", and there is no Secret of that name in the cluster's namespace"));
             return Stream.empty();
         }
         String password = secret.data().getOrDefault(reference.key(), "");
         if (password.isBlank()) {
             problems.add(field + ", which has no password under the key '" + printable(reference.key())
                     + "'; its keys are " + secret.data().keySet());
+            return Stream.empty();
+        }
+        if (password.length() > LONGEST_PASSWORD) {
+            problems.add(field + ", whose key '" + printable(reference.key()) + "' has " + password.length()
+                    + " bytes, but a password may have up to " + LONGEST_PASSWORD);
             return Stream.empty();
         }
         return Stream.of(password, password.replaceFirst("\\r?\\n\\z", ""))
@@ -142,7 +170,9 @@ final class AccessRules {
                 permission.channels().stream()
                         .map(channel -> "&" + pattern(where, username, "channel", channel))
                         .toList()));
-        return String.join(" ", tokens);
+        String rule = String.join(" ", tokens);
+        length += rule.length();
+        return rule;
     }
 
     /** Servers refuse a pattern beside the one that matches everything. */

@@ -16,12 +16,14 @@ import java.util.TreeMap;
  * @param images every ValkeyImage
  * @param roles every ValkeyRole
  * @param secrets those of {@link References#secrets} that exist in the namespace of one cluster
+ * @param tenant what else is known about that cluster and its namespace
  */
 public record Catalog(
         SortedMap<String, Entry<Config>> configs,
         SortedMap<String, Entry<Image>> images,
         SortedMap<String, Entry<AccessRole>> roles,
-        SortedMap<String, Secret> secrets) {
+        SortedMap<String, Secret> secrets,
+        Tenant tenant) {
 
     /** Copies the maps. */
     public Catalog {
@@ -29,6 +31,15 @@ public record Catalog(
         images = Check.sortedCopy(images);
         roles = Check.sortedCopy(roles);
         secrets = Check.sortedCopy(secrets);
+    }
+
+    /** Creates a catalog that knows nothing else about the cluster. */
+    public Catalog(
+            SortedMap<String, Entry<Config>> configs,
+            SortedMap<String, Entry<Image>> images,
+            SortedMap<String, Entry<AccessRole>> roles,
+            SortedMap<String, Secret> secrets) {
+        this(configs, images, roles, secrets, Tenant.UNKNOWN);
     }
 
     /** Creates a catalog without Secrets. */
@@ -52,7 +63,12 @@ public record Catalog(
 
     /** Returns a copy with these Secrets. */
     public Catalog withSecrets(SortedMap<String, Secret> others) {
-        return new Catalog(configs, images, roles, others);
+        return new Catalog(configs, images, roles, others, tenant);
+    }
+
+    /** Returns a copy with this knowledge about the cluster and its namespace. */
+    public Catalog withTenant(Tenant other) {
+        return new Catalog(configs, images, roles, secrets, other);
     }
 
     /**
@@ -97,6 +113,7 @@ public record Catalog(
      * @param directives {@code spec.valkey}, values as text
      * @param acl users of every cluster with this configuration; if absent, the users of the base apply
      * @param exporter if absent, that of the base applies
+     * @param restrictions who may use it; those of all bases apply, too
      */
     public record Config(
             Optional<String> baseRef,
@@ -105,12 +122,30 @@ public record Catalog(
             Optional<String> memory,
             SortedMap<String, String> directives,
             Optional<List<UserDeclaration>> acl,
-            Optional<Exporter> exporter) {
+            Optional<Exporter> exporter,
+            Restrictions restrictions) {
 
         /** Copies directives and users. */
         public Config {
             directives = Check.sortedCopy(directives);
             acl = acl.map(List::copyOf);
+        }
+
+        /** Creates a configuration without restrictions of its own. */
+        public Config(
+                Optional<String> baseRef,
+                Optional<String> imageRef,
+                Optional<String> cpu,
+                Optional<String> memory,
+                SortedMap<String, String> directives,
+                Optional<List<UserDeclaration>> acl,
+                Optional<Exporter> exporter) {
+            this(baseRef, imageRef, cpu, memory, directives, acl, exporter, Restrictions.NONE);
+        }
+
+        /** Returns a copy with these restrictions. */
+        public Config withRestrictions(Restrictions other) {
+            return new Config(baseRef, imageRef, cpu, memory, directives, acl, exporter, other);
         }
 
         /** Creates a configuration that inherits the exporter of its base. */

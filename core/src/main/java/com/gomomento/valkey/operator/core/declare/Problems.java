@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.declare;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,13 +10,11 @@ final class Problems {
     /** The most problems in one message. Longer messages are hard to read in a status. */
     private static final int SHOWN = 5;
 
-    private final List<String> sentences = new ArrayList<>();
+    private final Set<String> sentences = new LinkedHashSet<>();
     private final Set<String> errorsOfV06 = new LinkedHashSet<>();
 
     void add(String sentence) {
-        if (!sentences.contains(sentence)) {
-            sentences.add(sentence);
-        }
+        sentences.add(sentence);
     }
 
     void add(String sentence, String errorOfV06) {
@@ -35,7 +32,7 @@ final class Problems {
 
     /** Returns the first problems in the order in which they were found, and the number of the others. */
     String sentence() {
-        String shown = String.join("; ", sentences.subList(0, Math.min(SHOWN, sentences.size())));
+        String shown = String.join("; ", sentences.stream().limit(SHOWN).toList());
         return sentences.size() > SHOWN ? shown + "; and " + (sentences.size() - SHOWN) + " more" : shown;
     }
 }

@@ -2,21 +2,24 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The objects that a ValkeyCluster refers to, directly or through its ValkeyConfig and the bases of that. */
 public final class References {
 
-    /** Each Secret has a watch, with a connection of its own. One cluster must not use up the memory that all clusters share. */
+    /** Each Secret is read by itself, and again before every change of users. */
     static final int MOST_SECRETS = 300;
+
+    private static final List<String> TLS_KEYS = List.of("tls.crt", "tls.key", "ca.crt");
 
     private static final int LONGEST_NAME = 253;
 
@@ -93,19 +96,24 @@ public final class References {
      * than are allowed, it stops at the first that is too many.
      */
     public static Set<String> secrets(ClusterDeclaration cluster, Catalog catalog) {
+        return new TreeSet<>(secretKeys(cluster, catalog).keySet());
+    }
+
+    /** Returns the keys that the cluster needs of each of its {@link #secrets}. The TLS Secret comes first. */
+    public static SequencedMap<String, SortedSet<String>> secretKeys(ClusterDeclaration cluster, Catalog catalog) {
         List<UserDeclaration> users = new ArrayList<>(cluster.acl());
         ConfigChain.follow(cluster.configRef(), catalog, new Problems())
                 .flatMap(ConfigChain::acl)
                 .ifPresent(shared -> users.addAll(shared.value()));
-        return Stream.concat(
-                        cluster.tlsSecret().stream(),
-                        users.stream()
-                                .flatMap(user -> user.passwordSecretRefs().stream())
-                                .map(UserDeclaration.SecretKey::name))
-                .filter(References::canExist)
-                .distinct()
-                .limit(MOST_SECRETS + 1)
-                .collect(Collectors.toCollection(TreeSet::new));
+        SequencedMap<String, SortedSet<String>> keys = new LinkedHashMap<>();
+        cluster.tlsSecret().filter(References::canExist).ifPresent(name -> keys.put(name, new TreeSet<>(TLS_KEYS)));
+        users.stream()
+                .flatMap(user -> user.passwordSecretRefs().stream())
+                .filter(password -> canExist(password.name()))
+                .takeWhile(_ -> keys.size() <= MOST_SECRETS)
+                .forEach(password -> keys.computeIfAbsent(password.name(), _ -> new TreeSet<>())
+                        .add(password.key()));
+        return keys;
     }
 
     /** Returns the names of the cluster's ValkeyRoles that have an ACL rule such as {@code +get} or {@code -@admin}. */
@@ -126,7 +134,7 @@ public final class References {
         return name.length() <= LONGEST_NAME && NAME.matcher(name).matches();
     }
 
-    private static Optional<Catalog.Config> config(Catalog catalog, String name) {
+    static Optional<Catalog.Config> config(Catalog catalog, String name) {
         Catalog.Entry<Catalog.Config> entry = catalog.configs().get(name);
         return entry instanceof Catalog.Usable<Catalog.Config>(Catalog.Config config)
                 ? Optional.of(config)

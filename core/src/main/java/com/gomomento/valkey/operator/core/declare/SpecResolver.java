@@ -45,6 +45,8 @@ public final class SpecResolver {
     private static final Pattern CLUSTER_NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
     private static final Pattern DIRECTIVE = Pattern.compile("[a-z0-9._-]{1,128}");
 
+    private static final int MOST_ANNOTATIONS = 256 << 10;
+
     /** In characters. */
     static final int LONGEST_VALUE = 1024;
 
@@ -76,6 +78,10 @@ public final class SpecResolver {
     }
 
     private Resolution resolve(ZoneSpread defaultZoneSpread) {
+        Optional<String> refusal = Restrictions.refusal(declaration, catalog).or(catalog.tenant()::unreadUsers);
+        if (refusal.isPresent()) {
+            return new Resolution.Unusable(refusal.get());
+        }
         if (References.secrets(declaration, catalog).size() > References.MOST_SECRETS) {
             return new Resolution.Unusable("passwordSecretRefs and tls name more than " + References.MOST_SECRETS
                     + " Secrets; keep several passwords in one Secret");
@@ -138,6 +144,14 @@ public final class SpecResolver {
         }
         if (declaration.replicasPerShard() < 0) {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
+        }
+        long annotated = declaration.podAnnotations().entrySet().stream()
+                .mapToLong(entry ->
+                        (long) entry.getKey().length() + entry.getValue().length())
+                .sum();
+        if (annotated > MOST_ANNOTATIONS) {
+            problems.add("spec.podAnnotations has " + annotated + " characters, but Kubernetes allows a pod "
+                    + MOST_ANNOTATIONS);
         }
         for (String annotation : declaration.podAnnotations().keySet()) {
             if (annotation.startsWith(RESERVED_PREFIX)) {

@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Restrictions;
+import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Endpoint;
@@ -13,11 +15,14 @@ import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads custom resources into the core's types. The API server has checked them, but perhaps against an older schema.
@@ -83,8 +88,12 @@ public final class ResourceDecoder {
     }
 
     private static <T> Decoded<T> read(CustomObject resource, BiFunction<CustomObject, Fields, T> reader) {
+        return decode(() -> reader.apply(resource, Fields.root(resource.content())));
+    }
+
+    private static <T> Decoded<T> decode(Supplier<T> reader) {
         try {
-            return new Decoded.Usable<>(reader.apply(resource, Fields.root(resource.content())));
+            return new Decoded.Usable<>(reader.get());
         } catch (UnreadableFieldException | IllegalArgumentException e) {
             // The core's types check their values, so this object has a value they don't accept.
             return new Decoded.Unusable<>(
@@ -245,7 +254,31 @@ public final class ResourceDecoder {
                 resources.scalar("memory"),
                 spec.scalarMap("valkey"),
                 spec.has("acl") ? Optional.of(readUsers(spec)) : Optional.empty(),
-                PodFields.exporter(spec));
+                PodFields.exporter(spec),
+                new Restrictions(
+                        spec.has("namespaceSelector")
+                                ? Optional.of(readSelector(spec.object("namespaceSelector")))
+                                : Optional.empty(),
+                        spec.integer("maxShards"),
+                        spec.integer("maxReplicasPerShard")));
+    }
+
+    /** Reads a label selector, which has {@code matchLabels} and {@code matchExpressions}. */
+    public static Decoded<Selector> selector(Map<String, Object> selector) {
+        return decode(() -> readSelector(Fields.root(selector)));
+    }
+
+    private static Selector readSelector(Fields selector) {
+        return new Selector(Stream.concat(
+                        selector.textMap("matchLabels").entrySet().stream()
+                                .map(label -> new Selector.Requirement(
+                                        label.getKey(), Selector.Operator.IN, List.of(label.getValue()))),
+                        selector.objects("matchExpressions").stream()
+                                .map(term -> new Selector.Requirement(
+                                        term.requiredText("key"),
+                                        term.requiredWord("operator", Words.SELECTOR_OPERATORS),
+                                        term.texts("values"))))
+                .toList());
     }
 
     /** Reads a ValkeyImage's spec. A digest wins over a tag, because it names exactly one image. */

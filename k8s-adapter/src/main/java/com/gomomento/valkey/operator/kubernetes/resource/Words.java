@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyAccess;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -28,6 +29,12 @@ final class Words {
 
     /** The words for a condition's status. This operator never writes Kubernetes' third word, Unknown. */
     static final SortedMap<String, Boolean> CONDITION_STATUS = Check.sortedCopy(Map.of("True", true, "False", false));
+
+    static final SortedMap<String, Selector.Operator> SELECTOR_OPERATORS = Check.sortedCopy(Map.of(
+            "In", Selector.Operator.IN,
+            "NotIn", Selector.Operator.NOT_IN,
+            "Exists", Selector.Operator.EXISTS,
+            "DoesNotExist", Selector.Operator.DOES_NOT_EXIST));
 
     private Words() {}
 

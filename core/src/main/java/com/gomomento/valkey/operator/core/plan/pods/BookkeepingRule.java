@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -90,8 +91,8 @@ public final class BookkeepingRule implements Rule {
         }
         SortedMap<String, String> users = new TreeMap<>();
         situation.spec().podAnnotations().forEach((name, value) -> {
-            if (!FOR_NEW_PODS.matcher(name).matches()) {
-                wish(name, value, pod.annotations(), users);
+            if (!FOR_NEW_PODS.matcher(name).matches() && !PodAnnotations.have(pod.annotations(), name, value)) {
+                users.put(name, value);
             }
         });
         mark(pod, labels, ours, draft);

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Members;
@@ -63,7 +64,7 @@ public final class SpecFromPods {
         SortedMap<String, String> podAnnotations = new TreeMap<>(declaration.podAnnotations());
         podAnnotations
                 .entrySet()
-                .removeIf(entry -> !entry.getValue().equals(pod.annotations().get(entry.getKey())));
+                .removeIf(entry -> !PodAnnotations.have(pod.annotations(), entry.getKey(), entry.getValue()));
         ClusterSpec spec = new ClusterSpec(
                 declaration.key(),
                 declaration.generation(),

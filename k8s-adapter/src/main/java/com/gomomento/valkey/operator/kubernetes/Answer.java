@@ -12,6 +12,9 @@ sealed interface Answer {
         private static final int NOT_FOUND = 404;
         private static final int GONE = 410;
 
+        /** An error may quote a whole object, and it is remembered for each action that was refused. */
+        private static final int LONGEST_MESSAGE = 2048;
+
         boolean successful() {
             return code >= 200 && code < 300;
         }
@@ -50,7 +53,9 @@ sealed interface Answer {
 
         /** The API server's own error text. */
         String message() {
-            return body.text("message").orElse("the API server answered " + code);
+            return body.text("message")
+                    .map(text -> text.length() > LONGEST_MESSAGE ? text.substring(0, LONGEST_MESSAGE) + "..." : text)
+                    .orElse("the API server answered " + code);
         }
     }
 

@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
@@ -18,9 +19,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * HTTP calls to the Kubernetes API server. The fabric8 client supplies the connection: addresses, certificates, and
@@ -35,6 +37,11 @@ final class ApiServer implements AutoCloseable {
 
     /** With more parallel calls, the JDK's HTTP client runs out of streams and the heap out of memory. */
     private static final int CALLS_IN_FLIGHT = 32;
+
+    /** So a namespace with slow or large answers leaves most calls to the others. Kinds without a namespace count as one. */
+    static final int CALLS_PER_NAMESPACE = 12;
+
+    private static final Pattern NAMESPACE = Pattern.compile("/namespaces/([^/?]+)");
 
     /**
      * How long a connection stays open after its caller stopped waiting. Closing it earlier would cancel the call, so a
@@ -51,7 +58,7 @@ final class ApiServer implements AutoCloseable {
     private final HttpClient http;
     private final String server;
     private final Duration deadline;
-    private final Semaphore turns = new Semaphore(CALLS_IN_FLIGHT, true);
+    private final Turns turns = new Turns(CALLS_IN_FLIGHT, CALLS_PER_NAMESPACE);
 
     ApiServer(Config config, Pace pace) {
         config.setHttp2Disable(true);
@@ -66,7 +73,17 @@ final class ApiServer implements AutoCloseable {
 
     /** Reads {@code path}, which may have a query string. */
     Answer get(String path) {
-        return call(http.newHttpRequestBuilder(), path);
+        return get(path, Intake.USUAL);
+    }
+
+    /** Reads {@code path}, and decodes only so much of the answer. */
+    Answer get(String path, Intake intake) {
+        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake);
+    }
+
+    /** Returns a reader of lists that waits as long as other calls do. */
+    Lists lists() {
+        return new Lists(this, Intake.USUAL, deadline);
     }
 
     /** Creates an object. */
@@ -79,7 +96,7 @@ final class ApiServer implements AutoCloseable {
      * waiting, because the reason for the deletion may no longer hold.
      */
     Answer delete(String path, Map<String, ?> body) {
-        return call(withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1));
+        return call(withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), Intake.USUAL);
     }
 
     /** Changes only the fields in {@code body}: a JSON merge patch (RFC 7386). */
@@ -123,7 +140,7 @@ final class ApiServer implements AutoCloseable {
             if (response.isSuccessful()) {
                 return stream;
             }
-            Answer.Reply refusal = new Answer.Reply(response.code(), asObject(stream.rest(deadline)));
+            Answer.Reply refusal = new Answer.Reply(response.code(), error(stream));
             throw new WatchFailure(refusal.message(), refusal.expired());
         } catch (TimeoutException e) {
             cancelWhenOpen(opening);
@@ -152,46 +169,38 @@ final class ApiServer implements AutoCloseable {
     }
 
     private Answer call(HttpRequest.Builder builder, String path) {
-        return call(builder, path, LONGEST_CALL);
+        return call(builder, path, LONGEST_CALL, Intake.USUAL);
     }
 
-    private Answer call(HttpRequest.Builder builder, String path, Duration longest) {
+    private Answer call(HttpRequest.Builder builder, String path, Duration longest, Intake intake) {
         HttpRequest request = builder.uri(address(path))
                 .header("Accept", "application/json")
                 .timeout(longest.toMillis(), TimeUnit.MILLISECONDS)
                 .build();
+        Matcher namespace = NAMESPACE.matcher(path);
         try {
-            if (!turns.tryAcquire(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new Answer.NotSent(
-                        "not sent, because " + CALLS_IN_FLIGHT + " other calls are still waiting for the API server");
-            }
-            try {
-                return exchange(request);
-            } finally {
-                turns.release();
-            }
+            return turns.take(namespace.find() ? namespace.group(1) : "", deadline, () -> exchange(request, intake))
+                    .orElseGet(() -> new Answer.NotSent("not sent, because " + CALLS_IN_FLIGHT + " other calls, or "
+                            + CALLS_PER_NAMESPACE + " of this namespace, are still waiting for the API server"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Answer.Silence("interrupted");
         }
     }
 
-    private Answer exchange(HttpRequest request) throws InterruptedException {
+    private Answer exchange(HttpRequest request, Intake intake) throws InterruptedException {
         long end = System.nanoTime() + deadline.toNanos();
-        ByteArrayOutputStream received = new ByteArrayOutputStream();
-        CompletableFuture<HttpResponse<AsyncBody>> opening = open(request, (buffers, body) -> {
-            append(received, buffers);
-            body.consume();
-        });
-        try {
+        WatchStream stream = new WatchStream();
+        CompletableFuture<HttpResponse<AsyncBody>> opening = open(request, stream);
+        try (stream) {
             HttpResponse<AsyncBody> response = opening.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            try {
-                response.body().consume();
-                response.body().done().get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } finally {
-                response.body().cancel();
-            }
-            return answer(response.code(), received.toByteArray());
+            stream.begin(response.body());
+            return answer(response.code(), stream.bytes(end), intake);
+        } catch (IOException e) {
+            return new Answer.Silence(
+                    System.nanoTime() - end >= 0
+                            ? "the API server gave no answer within " + deadline.toSeconds() + " s"
+                            : sentence(e));
         } catch (TimeoutException e) {
             cancelWhenOpen(opening);
             return new Answer.Silence("the API server gave no answer within " + deadline.toSeconds() + " s");
@@ -228,9 +237,9 @@ final class ApiServer implements AutoCloseable {
      * Reads the body of an error. A proxy may have answered with something other than JSON; then only the status code
      * counts.
      */
-    private static KubeObject asObject(byte[] text) {
-        try {
-            return new KubeObject(Json.read(text));
+    private KubeObject error(WatchStream answer) {
+        try (answer) {
+            return JsonReader.object(answer.bytes(System.nanoTime() + deadline.toNanos()), Intake.USUAL);
         } catch (IOException e) {
             return new KubeObject(Map.of());
         }
@@ -240,22 +249,17 @@ final class ApiServer implements AutoCloseable {
      * Reads an answer. One that is not JSON comes from a proxy. Below code 500 it counts as no answer, because a
      * proxy's 404 does not mean that the object is missing.
      */
-    private static Answer answer(int code, byte[] text) {
+    private static Answer answer(int code, InputStream text, Intake intake) throws IOException {
         try {
-            return new Answer.Reply(code, new KubeObject(Json.read(text)));
-        } catch (IOException e) {
+            Answer reply = new Answer.Reply(code, JsonReader.object(text, intake));
+            // Only a connection whose answer was read to its end is used again.
+            text.transferTo(OutputStream.nullOutputStream());
+            return reply;
+        } catch (JsonReader.NotJson e) {
             return code < 500
                     ? new Answer.Silence(
                             "HTTP " + code + " came without JSON, so perhaps from a proxy and not from the API server")
                     : new Answer.Reply(code, new KubeObject(Map.of()));
-        }
-    }
-
-    private static void append(ByteArrayOutputStream received, List<ByteBuffer> buffers) {
-        for (ByteBuffer buffer : buffers) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.get(bytes);
-            received.writeBytes(bytes);
         }
     }
 

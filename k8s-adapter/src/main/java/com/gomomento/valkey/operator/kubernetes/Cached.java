@@ -10,15 +10,27 @@ import java.util.Optional;
  * @param resourceVersion compared as a number. Kubernetes guarantees this since 1.35 and has always worked this way
  * @param owner the ValkeyCluster that controls the object; empty if none does
  * @param value what the operator reads from the object
+ * @param incomplete why {@code value} lacks something that the object has, so that nothing may be decided from it
  */
-record Cached<T>(ObjectName name, String uid, String resourceVersion, Optional<Owner> owner, T value) {
+record Cached<T>(
+        ObjectName name,
+        String uid,
+        String resourceVersion,
+        Optional<Owner> owner,
+        T value,
+        Optional<String> incomplete) {
 
     /** A ValkeyCluster, as named in an owner reference. */
     record Owner(String uid, String name) {}
 
-    static <T> Cached<T> of(KubeObject object, T value) {
+    static <T> Cached<T> of(KubeObject object, T value, Optional<String> incomplete) {
         Optional<Owner> owner = owner(object);
-        return new Cached<>(object.objectName(), object.uid(), object.resourceVersion(), owner, value);
+        return new Cached<>(object.objectName(), object.uid(), object.resourceVersion(), owner, value, incomplete);
+    }
+
+    /** Returns a copy with a smaller value. */
+    Cached<T> reducedTo(T rest, String why) {
+        return new Cached<>(name, uid, resourceVersion, owner, rest, Optional.of(why));
     }
 
     /** The ValkeyCluster that controls {@code object}. Other owner references are ignored. */
@@ -29,6 +41,7 @@ record Cached<T>(ObjectName name, String uid, String resourceVersion, Optional<O
                 .filter(reference -> reference.text("apiVersion").orElse("").startsWith(ValkeyKind.GROUP + "/"))
                 .map(reference -> new Owner(
                         reference.text("uid").orElse(""), reference.text("name").orElse("")))
+                .filter(owner -> !owner.name().isBlank())
                 .findFirst();
     }
 
@@ -38,7 +51,10 @@ record Cached<T>(ObjectName name, String uid, String resourceVersion, Optional<O
 
     /** True if both look the same to readers of the mirror. The {@code resourceVersion} may differ. */
     boolean looksLike(Cached<T> other) {
-        return uid.equals(other.uid) && owner.equals(other.owner) && value.equals(other.value);
+        return uid.equals(other.uid)
+                && owner.equals(other.owner)
+                && value.equals(other.value)
+                && incomplete.equals(other.incomplete);
     }
 
     /** True if this state is the same as {@code other} or newer. */

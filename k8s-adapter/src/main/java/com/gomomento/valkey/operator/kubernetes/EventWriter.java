@@ -8,11 +8,14 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class EventWriter implements AutoCloseable {
 
     private static final int MOST_WAITING = 1024;
+    private static final int MOST_WAITING_PER_NAMESPACE = 128;
     private static final int MOST_SERIES = 2048;
 
     /** Kubernetes' limit for the note of an Event. */
@@ -32,6 +36,9 @@ final class EventWriter implements AutoCloseable {
 
     /** By cluster and reason, the longest unused first. */
     private final SequencedMap<String, EventSeries> series = new LinkedHashMap<>();
+
+    /** The namespace of each Event that waits or is being written, the oldest first. */
+    private final Queue<String> waiting = new ConcurrentLinkedQueue<>();
 
     private final ExecutorService thread = new ThreadPoolExecutor(
             1,
@@ -58,8 +65,20 @@ final class EventWriter implements AutoCloseable {
         }
         String message = event.message()
                 .substring(0, Math.min(LONGEST_MESSAGE, event.message().length()));
-        similar.add(event.reason(), message, now)
-                .ifPresent(entry -> thread.execute(() -> write(owner, event, entry, now)));
+        String namespace = owner.key().namespace();
+        if (waiting.size() >= MOST_WAITING || Collections.frequency(waiting, namespace) >= MOST_WAITING_PER_NAMESPACE) {
+            return;
+        }
+        similar.add(event.reason(), message, now).ifPresent(entry -> {
+            waiting.add(namespace);
+            thread.execute(() -> {
+                try {
+                    write(owner, event, entry, now);
+                } finally {
+                    waiting.poll();
+                }
+            });
+        });
     }
 
     private void write(ClusterDeclaration owner, ClusterEvent event, EventSeries.Entry entry, Instant now) {

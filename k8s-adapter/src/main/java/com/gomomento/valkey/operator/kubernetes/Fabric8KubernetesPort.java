@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.References;
+import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -23,7 +24,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutionException;
@@ -33,7 +36,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -52,13 +54,14 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private static final int ACTIONS_AT_ONCE = 8;
 
     private final ApiServer api;
-    private final Mirror mirror = new Mirror();
+    private final Mirror mirror;
     private final Watches watches;
     private final Observer observer;
     private final ActionExecutor executor;
     private final StatusWriter status;
     private final OwnedWriter writer;
     private final ReferencedSecrets secrets;
+    private final NamespaceLabels namespaces;
     private final EventWriter events;
     private final LoadPort load;
     private final AdoptionPort adoption;
@@ -66,17 +69,19 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
 
-    private Fabric8KubernetesPort(Config config, Journal journal, InstantSource clock, Pace pace) {
+    private Fabric8KubernetesPort(Config config, Journal journal, InstantSource clock, Pace pace, Mirror mirror) {
+        this.mirror = mirror;
         this.api = new ApiServer(config, pace);
         this.patience = pace.call();
         this.writer = new OwnedWriter(api, mirror);
-        this.secrets = new ReferencedSecrets(api, journal, clock, pace);
+        this.secrets = new ReferencedSecrets(api, mirror.memory, journal, clock, pace);
+        this.namespaces = new NamespaceLabels(api);
         KnownCredentials known = new KnownCredentials();
         this.watches = new Watches(api, mirror, writer, journal, clock, pace);
         this.observer = new Observer(mirror, new LateReferences(api, mirror), known);
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
-        this.adoption = new V06Objects(api, mirror, secrets, clock);
+        this.adoption = new V06Objects(api, mirror, this::complete, clock);
         this.status = new StatusWriter(writer, mirror, clock);
         this.executor = new ActionExecutor(writer, status, mirror, known);
     }
@@ -114,7 +119,12 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     }
 
     static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock, Pace pace) {
-        return new Fabric8KubernetesPort(config, journal, clock, pace);
+        return connect(config, journal, clock, pace, new Mirror());
+    }
+
+    static Fabric8KubernetesPort connect(
+            Config config, Journal journal, InstantSource clock, Pace pace, Mirror mirror) {
+        return new Fabric8KubernetesPort(config, journal, clock, pace, mirror);
     }
 
     /** Watches one namespace only, so that a Role is enough for all that is in namespaces. Call it before {@link #start}. */
@@ -185,10 +195,25 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
             secrets.forget(key);
             return snapshot;
         }
-        return switch (secrets.addTo(present.catalog(), present.declaration())) {
+        return switch (complete(present.catalog(), present.declaration())) {
             case Decoded.Usable<Catalog>(Catalog catalog) ->
                 new Present(present.declaration(), catalog, present.view(), present.published());
             case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
+        };
+    }
+
+    /** Adds what is read by its name: the cluster's Secrets, and the labels of its namespace. */
+    private Decoded<Catalog> complete(Catalog catalog, ClusterDeclaration cluster) {
+        if (!Restrictions.needLabels(cluster, catalog)) {
+            return secrets.addTo(catalog, cluster);
+        }
+        return switch (namespaces.of(cluster.key().namespace())) {
+            case Decoded.Unusable<Optional<Map<String, String>>>(String sentence) -> new Decoded.Unusable<>(sentence);
+            case Decoded.Usable<Optional<Map<String, String>>>(Optional<Map<String, String>> labels) ->
+                secrets.addTo(
+                        catalog.withTenant(labels.map(catalog.tenant()::withNamespaceLabels)
+                                .orElse(catalog.tenant())),
+                        cluster);
         };
     }
 
@@ -196,12 +221,18 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     public boolean refresh(ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
         Catalog catalog = mirror.catalog();
+        Set<References.Reference> references = References.of(cluster, catalog);
+        References.missing(cluster, catalog).stream()
+                .skip(LateReferences.MOST_MISSING)
+                .forEach(references::remove);
         return mirror.clusters.reread(api, ObjectName.of(key))
-                && References.of(cluster, catalog).stream()
+                && references.stream()
                         .allMatch(used -> mirror.of(LateReferences.kind(used.kind()))
                                 .reread(api, new ObjectName("", used.name())))
-                && secrets.reread(catalog, cluster)
-                && Stream.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key))
+                && (!Restrictions.needLabels(cluster, catalog)
+                        || namespaces.read(key.namespace()) instanceof Decoded.Usable)
+                && secrets.reread(key)
+                && Observer.reads(ResourceKind.SECRET, key).stream()
                         .allMatch(own -> writer.fetch(ResourceKind.SECRET, own) instanceof Answer.Reply reply
                                 && (reply.successful() || reply.notFound()));
     }
@@ -216,38 +247,35 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return all(actions, action -> executor.run(owner, action));
     }
 
-    private <A> List<ActionResult> all(List<A> actions, Function<A, ActionResult> run) {
-        Semaphore turns = new Semaphore(ACTIONS_AT_ONCE, true);
-        List<Future<ActionResult>> running = new ArrayList<>();
-        for (A action : actions) {
-            running.add(threads.submit(() -> inTurn(turns, () -> run.apply(action))));
-        }
-        List<ActionResult> results = new ArrayList<>();
-        for (Future<ActionResult> future : running) {
-            results.add(result(future));
-        }
-        return results;
-    }
-
     /**
-     * Runs the action when fewer than {@link #ACTIONS_AT_ONCE} are running. An action that waits too long is rejected
-     * and planned again, so that the step ends even if the API server hangs.
+     * Runs {@link #ACTIONS_AT_ONCE} actions at a time. An action that waits too long is rejected and planned again, so that the
+     * step ends even if the API server hangs. A waiting action has no thread, because a plan may have a thousand.
      */
-    private ActionResult inTurn(Semaphore turns, Supplier<ActionResult> action) {
+    private <A> List<ActionResult> all(List<A> actions, Function<A, ActionResult> run) {
+        long end = System.nanoTime() + patience.toNanos();
+        Semaphore turns = new Semaphore(ACTIONS_AT_ONCE);
+        List<Future<ActionResult>> running = new ArrayList<>();
+        ActionResult unsent = new ActionResult.Rejected("not sent, because " + ACTIONS_AT_ONCE
+                + " other changes of this cluster are still waiting for the API server");
         try {
-            if (!turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                return new ActionResult.Rejected("not sent, because " + ACTIONS_AT_ONCE
-                        + " other changes of this cluster are still waiting for the API server");
+            for (A action : actions) {
+                if (!turns.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    break;
+                }
+                running.add(threads.submit(() -> {
+                    try {
+                        return run.apply(action);
+                    } finally {
+                        turns.release();
+                    }
+                }));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new ActionResult.Unknown("interrupted");
         }
-        try {
-            return action.get();
-        } finally {
-            turns.release();
-        }
+        return Stream.concat(running.stream().map(Fabric8KubernetesPort::result), Stream.generate(() -> unsent))
+                .limit(actions.size())
+                .toList();
     }
 
     @Override

@@ -5,12 +5,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +34,9 @@ final class KindCache<T> {
 
     /** Longer than any answer or event can be late. By then the watch has listed all objects again. */
     private static final long REMEMBER_GONE_NANOS = Duration.ofMinutes(10).toNanos();
+
+    /** Bounds what a flood of deletions leaves behind. Kubernetes needs longer for so many than any answer can be late. */
+    private static final int MOST_GONE = 10_000;
 
     /** A change in the mirror. {@code before} is empty for a new object, {@code after} for one that is gone. */
     record Change<T>(Optional<Cached<T>> before, Optional<Cached<T>> after) {}
@@ -60,33 +69,83 @@ final class KindCache<T> {
     private volatile String path;
     private final Optional<String> selector;
     private final TreeMap<ObjectName, Slot<T>> slots = new TreeMap<>();
-    private final Map<String, TreeMap<ObjectName, Cached<T>>> byOwner = new HashMap<>();
-    private final Map<String, Gone> gone = new HashMap<>();
+    private final Intake intake;
+    private final Admission admission;
+
+    /** By namespace and UID, because an owner reference may name the UID of a cluster in another namespace. */
+    private final Map<ObjectName, TreeMap<ObjectName, Cached<T>>> byOwner = new HashMap<>();
+
+    /** When each object came into the mirror, by namespace and UID. */
+    private final Map<ObjectName, Long> since = new ConcurrentHashMap<>();
+
+    /** The oldest first. */
+    private final SequencedMap<String, Gone> gone = new LinkedHashMap<>();
+
+    private Optional<UnaryOperator<T>> reduction = Optional.empty();
 
     /**
      * Creates an empty mirror.
      *
      * @param reader extracts what is kept of an object; it must accept every object
      */
-    KindCache(ResourceKind kind, Function<KubeObject, T> reader) {
+    KindCache(ResourceKind kind, Function<KubeObject, T> reader, Admission admission) {
         this(
                 kind,
                 reader,
+                Intake.USUAL,
+                admission,
                 kind.path(),
                 kind.labelSelector()
                         .map(labels -> "labelSelector=" + URLEncoder.encode(labels, StandardCharsets.UTF_8)));
     }
 
-    /** Creates an empty mirror of a single object, whatever its labels. */
-    KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only) {
-        this(kind, reader, kind.path(only.namespace()), Optional.of("fieldSelector=metadata.name%3D" + only.name()));
+    /** Creates an empty mirror of a single object, whatever its labels. The reader must keep its value within a budget. */
+    KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only, Intake intake) {
+        this(
+                kind,
+                reader,
+                intake,
+                Admission.unlimited(kind),
+                kind.path(only.namespace()),
+                Optional.of("fieldSelector=metadata.name%3D" + only.name()));
     }
 
-    private KindCache(ResourceKind kind, Function<KubeObject, T> reader, String path, Optional<String> selector) {
+    private KindCache(
+            ResourceKind kind,
+            Function<KubeObject, T> reader,
+            Intake intake,
+            Admission admission,
+            String path,
+            Optional<String> selector) {
+        this.intake = intake;
+        this.admission = admission;
         this.kind = kind;
         this.reader = reader;
         this.path = path;
         this.selector = selector;
+    }
+
+    /** Lets an object that outgrows its budget stay with a smaller value. Without this, it leaves the mirror. */
+    synchronized void reduceBy(UnaryOperator<T> smaller) {
+        reduction = Optional.of(smaller);
+    }
+
+    Intake intake() {
+        return intake;
+    }
+
+    Gaps gaps() {
+        return admission.gaps();
+    }
+
+    /** When the object with this UID came into the mirror, in {@link System#nanoTime}. Takes no lock. */
+    Optional<Long> since(String namespace, String uid) {
+        return Optional.ofNullable(since.get(new ObjectName(namespace, uid)));
+    }
+
+    /** The path that lists its objects in one namespace. */
+    String pathIn(String namespace) {
+        return kind.path(namespace) + selector.map(query -> "?" + query).orElse("");
     }
 
     void restrictTo(String namespace) {
@@ -102,7 +161,7 @@ final class KindCache<T> {
     /** Reads one object from the API server into the mirror. Returns false if the API server does not say how it is. */
     boolean reread(ApiServer api, ObjectName name) {
         Optional<String> known = get(name).map(Cached::uid);
-        if (!(api.get(kind.path(name)) instanceof Answer.Reply reply)) {
+        if (!(api.get(kind.path(name), intake) instanceof Answer.Reply reply)) {
             return false;
         }
         if (reply.successful()) {
@@ -118,7 +177,7 @@ final class KindCache<T> {
     }
 
     Cached<T> read(KubeObject object) {
-        return Cached.of(object, reader.apply(object));
+        return Cached.of(object, reader.apply(object), Readers.incomplete(kind, object));
     }
 
     synchronized Optional<Cached<T>> get(ObjectName name) {
@@ -138,8 +197,8 @@ final class KindCache<T> {
     }
 
     /** The objects controlled by the cluster with this UID, ordered by name. */
-    synchronized List<Cached<T>> ownedBy(String clusterUid) {
-        TreeMap<ObjectName, Cached<T>> owned = byOwner.get(clusterUid);
+    synchronized List<Cached<T>> ownedBy(String namespace, String clusterUid) {
+        TreeMap<ObjectName, Cached<T>> owned = byOwner.get(new ObjectName(namespace, clusterUid));
         return owned == null ? List.of() : List.copyOf(owned.values());
     }
 
@@ -163,7 +222,7 @@ final class KindCache<T> {
         }
         // A "deleted" event may only mean that the object had lost its label. Now it is back.
         gone.remove(object.uid());
-        return put(new Slot<>(object, Optional.empty(), false));
+        return put(new Slot<>(object, Optional.empty(), false)).change();
     }
 
     /** Removes an object after a "deleted" event of the watch. */
@@ -172,37 +231,59 @@ final class KindCache<T> {
     }
 
     /**
-     * Replaces the content of the mirror by a new list, except own writes that are newer than the list.
-     *
-     * @param version the version of the list. Only objects written later can exist and yet be missing from it
-     * @param asked when the list was requested, in {@link System#nanoTime}
-     * @param keeps called for each object that is missing from the list. True keeps the object in the mirror, for
-     *     instance a pod that {@link StrayPods} still checks
+     * Replaces the content of the mirror by a new list, except own writes that are newer than the list. Each object is stored
+     * as it arrives, so that the budgets also hold while a list is read.
      */
-    synchronized List<Change<T>> listed(
-            List<Cached<T>> objects, String version, long asked, Predicate<Cached<T>> keeps) {
-        Map<ObjectName, Slot<T>> unlisted = new TreeMap<>(slots);
-        List<Change<T>> changes = new ArrayList<>();
-        for (Cached<T> object : objects) {
-            Optional<Slot<T>> slot = Optional.ofNullable(unlisted.remove(object.name()));
-            boolean goneSince = Optional.ofNullable(gone.get(object.uid()))
-                    .filter(since -> since.at() - asked >= 0)
-                    .isPresent();
-            boolean overtaken = slot.filter(since -> since.writtenAfter(asked))
-                    .filter(since -> !object.reaches(since.object()))
-                    .isPresent();
-            if (!goneSince && !overtaken) {
-                gone.remove(object.uid());
-                put(new Slot<>(object, Optional.empty(), false)).ifPresent(changes::add);
+    final class Listing {
+        private final long asked;
+        private final Set<ObjectName> unlisted;
+
+        /** {@code asked} is when the list was requested, in {@link System#nanoTime}. */
+        Listing(long asked) {
+            this.asked = asked;
+            synchronized (KindCache.this) {
+                unlisted = new TreeSet<>(slots.keySet());
             }
         }
-        unlisted.forEach((name, slot) -> {
-            boolean newerThanList = slot.writtenAfter(asked) && slot.object().isLaterThan(version);
-            if (!newerThanList && !keeps.test(slot.object())) {
-                drop(name).ifPresent(changes::add);
+
+        Optional<Change<T>> add(Cached<T> object) {
+            synchronized (KindCache.this) {
+                unlisted.remove(object.name());
+                boolean goneSince = Optional.ofNullable(gone.get(object.uid()))
+                        .filter(deletion -> deletion.at() - asked >= 0)
+                        .isPresent();
+                boolean overtaken = Optional.ofNullable(slots.get(object.name()))
+                        .filter(slot -> slot.writtenAfter(asked) && !object.reaches(slot.object()))
+                        .isPresent();
+                if (goneSince || overtaken) {
+                    return Optional.empty();
+                }
+                gone.remove(object.uid());
+                return put(new Slot<>(object, Optional.empty(), false)).change();
             }
-        });
-        return changes;
+        }
+
+        /**
+         * Removes the objects that the whole list lacked.
+         *
+         * @param version the version of the list. Only objects written later can exist and yet be missing from it
+         * @param keeps called for each object that is missing from the list. True keeps the object in the mirror, for
+         *     instance a pod that {@link StrayPods} still checks
+         */
+        List<Change<T>> finish(String version, Predicate<Cached<T>> keeps) {
+            synchronized (KindCache.this) {
+                List<Change<T>> changes = new ArrayList<>();
+                for (ObjectName name : unlisted) {
+                    Slot<T> slot = slots.get(name);
+                    if (slot != null
+                            && !(slot.writtenAfter(asked) && slot.object().isLaterThan(version))
+                            && !keeps.test(slot.object())) {
+                        drop(name).ifPresent(changes::add);
+                    }
+                }
+                return changes;
+            }
+        }
     }
 
     /** Stores the state that an own write returned. */
@@ -212,22 +293,25 @@ final class KindCache<T> {
 
     /**
      * Stores the state that a direct read returned. It may contain changes by others that the watch has not reported
-     * yet.
+     * yet. Returns a sentence if there is no room for the object.
      */
-    void seen(KubeObject object, long now) {
-        answered(read(object), now, true);
+    Optional<String> seen(KubeObject object, long now) {
+        return answered(read(object), now, true);
     }
 
-    private synchronized void answered(Cached<T> object, long now, boolean othersToo) {
+    private synchronized Optional<String> answered(Cached<T> object, long now, boolean othersToo) {
         Slot<T> slot = slots.get(object.name());
+        boolean changed = slot == null || !slot.object().looksLike(object);
+        // The same version looks different if there was no room for it before.
         boolean late = slot != null
                 && slot.object().uid().equals(object.uid())
-                && slot.object().reaches(object);
-        if (!late && !gone.containsKey(object.uid())) {
-            boolean changed = slot == null || !slot.object().looksLike(object);
-            boolean unreported = (othersToo && changed) || (slot != null && slot.unreported());
-            put(new Slot<>(object, Optional.of(now), unreported));
+                && slot.object().reaches(object)
+                && !(changed && slot.object().resourceVersion().equals(object.resourceVersion()));
+        if (late || gone.containsKey(object.uid())) {
+            return Optional.empty();
         }
+        boolean unreported = (othersToo && changed) || (slot != null && slot.unreported());
+        return put(new Slot<>(object, Optional.of(now), unreported)).refusal();
     }
 
     /** Removes an object after the API server answered, to a delete or a direct read, that it is gone. */
@@ -235,22 +319,54 @@ final class KindCache<T> {
         forget(name, uid, new Gone(now, true));
     }
 
-    private Optional<Change<T>> forget(ObjectName name, String uid, Gone since) {
-        gone.values().removeIf(earlier -> since.at() - earlier.at() > REMEMBER_GONE_NANOS);
-        gone.put(uid, since);
+    private Optional<Change<T>> forget(ObjectName name, String uid, Gone deletion) {
+        while (!gone.isEmpty()
+                && (gone.size() >= MOST_GONE
+                        || deletion.at() - gone.firstEntry().getValue().at() > REMEMBER_GONE_NANOS)) {
+            gone.pollFirstEntry();
+        }
+        gone.putLast(uid, deletion);
         Slot<T> slot = slots.get(name);
         return slot != null && slot.object().uid().equals(uid) ? drop(name) : Optional.empty();
     }
 
-    private Optional<Change<T>> put(Slot<T> after) {
+    /** What storing an object has changed, and why there was no room for it. */
+    private record Stored<T>(Optional<Change<T>> change, Optional<String> refusal) {}
+
+    private Stored<T> put(Slot<T> after) {
+        Cached<T> object = after.object();
+        int siblings = ownerOf(object)
+                .map(byOwner::get)
+                .map(owned -> owned.size() - (owned.containsKey(object.name()) ? 1 : 0))
+                .orElse(0);
+        Optional<String> refusal = admission.admit(object, siblings);
+        if (refusal.isEmpty()) {
+            return new Stored<>(store(after), refusal);
+        }
+        if (reduction.isPresent() && slots.containsKey(object.name())) {
+            Cached<T> rest = object.reducedTo(reduction.get().apply(object.value()), refusal.get());
+            admission.keepAnyway(rest);
+            return new Stored<>(store(new Slot<>(rest, after.writtenAt(), after.unreported())), refusal);
+        }
+        return new Stored<>(drop(object.name()), refusal);
+    }
+
+    private Optional<Change<T>> store(Slot<T> after) {
         Cached<T> object = after.object();
         Slot<T> before = slots.put(object.name(), after);
         if (before != null) {
             unindex(before.object());
+            if (!before.object().uid().equals(object.uid())) {
+                since.remove(identity(before.object()));
+            }
         }
-        object.owner()
-                .ifPresent(owner -> byOwner.computeIfAbsent(owner.uid(), _ -> new TreeMap<>())
-                        .put(object.name(), object));
+        // The time is taken after the entry is there. So whoever has missed the entry did so before that time.
+        if (since.putIfAbsent(identity(object), System.nanoTime()) == null) {
+            since.put(identity(object), System.nanoTime());
+        }
+        ownerOf(object)
+                .ifPresent(owner ->
+                        byOwner.computeIfAbsent(owner, _ -> new TreeMap<>()).put(object.name(), object));
         if (before != null && !before.unreported() && before.object().looksLike(object)) {
             return Optional.empty();
         }
@@ -263,12 +379,22 @@ final class KindCache<T> {
             return Optional.empty();
         }
         unindex(before.object());
+        since.remove(identity(before.object()));
+        admission.release(name);
         return Optional.of(new Change<>(Optional.of(before.object()), Optional.empty()));
     }
 
+    private static ObjectName identity(Cached<?> object) {
+        return new ObjectName(object.name().namespace(), object.uid());
+    }
+
+    private static Optional<ObjectName> ownerOf(Cached<?> object) {
+        return object.owner().map(owner -> new ObjectName(object.name().namespace(), owner.uid()));
+    }
+
     private void unindex(Cached<T> object) {
-        object.owner()
-                .ifPresent(owner -> byOwner.computeIfPresent(owner.uid(), (_, owned) -> {
+        ownerOf(object)
+                .ifPresent(owner -> byOwner.computeIfPresent(owner, (_, owned) -> {
                     owned.remove(object.name());
                     return owned.isEmpty() ? null : owned;
                 }));

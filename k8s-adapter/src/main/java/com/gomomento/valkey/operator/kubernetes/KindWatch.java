@@ -8,9 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -40,6 +38,7 @@ final class KindWatch<T> implements Runnable {
     private final Journal journal;
     private final InstantSource clock;
     private final Pace pace;
+    private final Lists lists;
     private final CountDownLatch synced = new CountDownLatch(1);
     private volatile Trouble trouble = Trouble.NONE;
     private volatile boolean ended;
@@ -86,6 +85,7 @@ final class KindWatch<T> implements Runnable {
         this.journal = journal;
         this.clock = clock;
         this.pace = pace;
+        this.lists = new Lists(api, cache.intake(), pace.list());
     }
 
     /** Reaches zero when the first list is in the mirror. */
@@ -121,28 +121,12 @@ final class KindWatch<T> implements Runnable {
         }
     }
 
-    /**
-     * Lists all objects and returns the version to watch from. This also finds everything that a watch has missed.
-     *
-     * <p>The list has no {@code limit}. With one, the API server would read from its store and not from its cache. To
-     * find our Secrets, it would then read those of all namespaces. The answer is read object by object, so a long list
-     * needs no extra memory.
-     */
+    /** Lists all objects and returns the version to watch from. This also finds everything that a watch has missed. */
     private String list() throws InterruptedException, WatchFailure {
-        long asked = System.nanoTime();
-        String path = cache.path();
-        List<Cached<T>> objects = new ArrayList<>();
-        KubeObject rest;
-        try (WatchStream answer = api.stream(path, pace.list())) {
-            InputStream text = answer.bytes(asked + pace.list().toNanos());
-            rest = new KubeObject(Json.readList(text, item -> objects.add(cache.read(new KubeObject(item)))));
-        } catch (IOException e) {
-            throw new WatchFailure(String.valueOf(e.getMessage()), false);
-        }
-        String version = rest.metadata()
-                .text("resourceVersion")
-                .orElseThrow(() -> new WatchFailure("the answer is not a Kubernetes list", false));
-        cache.listed(objects, version, asked, keeps).forEach(changes);
+        KindCache<T>.Listing listing = cache.new Listing(System.nanoTime());
+        String version =
+                lists.read(cache.path(), item -> listing.add(cache.read(item)).ifPresent(changes));
+        listing.finish(version, keeps).forEach(changes);
         synced.countDown();
         return version;
     }
@@ -172,8 +156,8 @@ final class KindWatch<T> implements Runnable {
                 brokeBeforeEvent = true;
                 long deadline =
                         opened + Duration.ofSeconds(seconds).plus(pace.slack()).toNanos();
-                for (var line = stream.next(deadline); line.isPresent(); line = stream.next(deadline)) {
-                    heard = take(line.get(), heard);
+                while (stream.hasMore(deadline)) {
+                    heard = take(stream.line(deadline), heard);
                     markWorking();
                     tries = 0;
                 }
@@ -206,12 +190,12 @@ final class KindWatch<T> implements Runnable {
     }
 
     /** Stores one event and returns the version to continue from. */
-    private String take(byte[] line, String heard) throws WatchFailure {
+    private String take(InputStream line, String heard) throws WatchFailure {
         KubeObject event;
         try {
-            event = new KubeObject(Json.read(line));
+            event = JsonReader.event(line, cache.intake());
         } catch (IOException e) {
-            throw new WatchFailure("the watch sent an event that is not JSON", false);
+            throw new WatchFailure(String.valueOf(e.getMessage()), false);
         }
         KubeObject object = event.at("object");
         switch (event.text("type").orElse("")) {

@@ -5,12 +5,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reads one JSON object. A field that is absent or has another type than asked for counts as missing: the API server
  * has already checked built-in kinds against their schema.
  */
 record KubeObject(Map<String, Object> fields) {
+
+    /** The key under which {@link JsonReader} notes {@link #leftOut}. No field of Kubernetes has such a name. */
+    static final String LEFT_OUT = "#leftOut";
+
+    /** The paths of the first fields that were too large to be read, such as {@code spec.acl}. */
+    List<String> leftOut() {
+        return words(LEFT_OUT);
+    }
+
+    /** Returns a sentence if a field was left out whose path begins with one of these. */
+    Optional<String> tooLarge(String... prefixes) {
+        return leftOut().stream()
+                .filter(path -> Stream.of(prefixes).anyMatch(path::startsWith))
+                .findFirst()
+                .map(path -> path + " is too large for the operator to read; make it smaller");
+    }
 
     /** The object at {@code path}; without fields if there is none. */
     KubeObject at(String... path) {

@@ -10,13 +10,13 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 
 /** Keeps utilization and the autoscaled size in statuses. */
 final class KubernetesLoadPort implements LoadPort {
@@ -25,7 +25,7 @@ final class KubernetesLoadPort implements LoadPort {
     private static final String SAMPLE = "/status?fieldManager=" + Markers.OPERATOR + "-utilization";
 
     /** Samples of all clusters together leave most of {@link ApiServer}'s parallel calls to repairs. */
-    private final Semaphore turns = new Semaphore(4, true);
+    private final Turns turns = new Turns(4, 3);
 
     private final ApiServer api;
     private final Mirror mirror;
@@ -55,16 +55,22 @@ final class KubernetesLoadPort implements LoadPort {
 
     @Override
     public ActionResult publish(ClusterKey key, NodeName node, Utilization utilization) {
-        turns.acquireUninterruptibly();
         try {
-            Answer answer = api.merge(
-                    ResourceKind.NODE.path(Names.member(key, node)) + SAMPLE,
-                    Map.of("status", ResourceEncoder.utilization(utilization)));
+            Answer answer = turns.take(
+                            key.namespace(),
+                            LoadLoop.EVERY,
+                            () -> api.merge(
+                                    ResourceKind.NODE.path(Names.member(key, node)) + SAMPLE,
+                                    Map.of("status", ResourceEncoder.utilization(utilization))))
+                    .orElseGet(() ->
+                            new Answer.NotSent("not sent, because other samples are still waiting for the API server"));
             return answer instanceof Answer.Reply reply && reply.notFound()
                     ? new ActionResult.AlreadyDone()
                     : answer.asResult();
-        } finally {
-            turns.release();
+        } catch (InterruptedException e) {
+            // The cluster is gone, or the operator stops.
+            Thread.currentThread().interrupt();
+            return new ActionResult.AlreadyDone();
         }
     }
 

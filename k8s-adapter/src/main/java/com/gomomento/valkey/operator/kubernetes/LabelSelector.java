@@ -1,31 +1,25 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.Selector;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import java.util.Map;
 import java.util.Optional;
 
 /** The selector of a PodDisruptionBudget. An empty one selects every pod, and a missing one none. */
-record LabelSelector(Optional<KubeObject> selector) {
+record LabelSelector(Optional<Selector> selector) {
 
     static LabelSelector ofBudget(KubeObject budget) {
-        return new LabelSelector(Optional.of(budget.at("spec"))
-                .filter(spec -> spec.has("selector"))
-                .map(spec -> spec.at("selector")));
+        KubeObject spec = budget.at("spec");
+        return new LabelSelector(
+                spec.has("selector")
+                                && ResourceDecoder.selector(spec.at("selector").fields())
+                                        instanceof Decoded.Usable<Selector>(Selector selector)
+                        ? Optional.of(selector)
+                        : Optional.empty());
     }
 
     boolean selects(Map<String, String> labels) {
-        return selector.filter(terms ->
-                        labels.entrySet().containsAll(terms.texts("matchLabels").entrySet())
-                                && terms.objects("matchExpressions").stream().allMatch(term -> holds(term, labels)))
-                .isPresent();
-    }
-
-    private static boolean holds(KubeObject term, Map<String, String> labels) {
-        Optional<String> value = term.text("key").map(labels::get);
-        return switch (term.text("operator").orElse("")) {
-            case "In" -> value.filter(term.words("values")::contains).isPresent();
-            case "NotIn" -> value.filter(term.words("values")::contains).isEmpty();
-            case "Exists" -> value.isPresent();
-            default -> value.isEmpty();
-        };
+        return selector.filter(terms -> terms.selects(labels)).isPresent();
     }
 }

@@ -16,6 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class LateReferences {
 
+    /** A cluster with so many missing references is Invalid anyway, and its message has no room for more. */
+    static final int MOST_MISSING = 8;
+
+    private static final int MOST_REMEMBERED = 10_000;
+
     private final ApiServer api;
     private final Mirror mirror;
 
@@ -43,6 +48,7 @@ final class LateReferences {
         boolean found = true;
         while (found) {
             found = false;
+            int absent = 0;
             for (Reference reference : References.missing(cluster, catalog)) {
                 if (asked.add(reference) && !(invalid && missing.contains(reference))) {
                     Answer answer = read(reference);
@@ -52,6 +58,9 @@ final class LateReferences {
                                 + " could not be read: " + answer.words());
                     }
                     found |= there;
+                }
+                if (missing.contains(reference) && ++absent == MOST_MISSING) {
+                    break;
                 }
             }
             catalog = found ? mirror.catalog() : catalog;
@@ -66,6 +75,9 @@ final class LateReferences {
             mirror.of(kind).seen(reply.body(), System.nanoTime());
             missing.remove(reference);
         } else if (answer instanceof Answer.Reply reply && reply.notFound()) {
+            if (missing.size() >= MOST_REMEMBERED) {
+                missing.clear();
+            }
             missing.add(reference);
         }
         return answer;

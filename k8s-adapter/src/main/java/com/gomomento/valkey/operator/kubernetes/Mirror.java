@@ -15,6 +15,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The operator's copy of the watched objects, one cache for each kind. */
 final class Mirror {
@@ -22,22 +24,64 @@ final class Mirror {
     /** The {@code target} of this module's log lines. */
     static final String TARGET = "operator.kubernetes";
 
-    final KindCache<Readers.ClusterSeen> clusters = new KindCache<>(ResourceKind.CLUSTER, Readers::cluster);
-    final KindCache<Decoded<NodeRecord>> nodes = new KindCache<>(ResourceKind.NODE, Readers::node);
-    final KindCache<Catalog.Entry<Catalog.Config>> configs = new KindCache<>(ResourceKind.CONFIG, Readers::config);
-    final KindCache<Catalog.Entry<Catalog.Image>> images = new KindCache<>(ResourceKind.IMAGE, Readers::image);
-    final KindCache<Catalog.Entry<Catalog.AccessRole>> roles = new KindCache<>(ResourceKind.ROLE, Readers::role);
-    final KindCache<Decoded<PodView>> pods = new KindCache<>(ResourceKind.POD, PodReader::read);
-    final KindCache<Readers.ServiceSeen> services = new KindCache<>(ResourceKind.SERVICE, Readers::service);
-    final KindCache<Readers.ConfigMapSeen> configMaps = new KindCache<>(ResourceKind.CONFIG_MAP, Readers::configMap);
-    final KindCache<Readers.SecretSeen> secrets = new KindCache<>(ResourceKind.SECRET, Readers::secret);
-    final KindCache<Readers.BudgetSeen> budgets = new KindCache<>(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
+    final Budgets memory;
+    final KindCache<Readers.ClusterSeen> clusters;
+    final KindCache<Decoded<NodeRecord>> nodes;
+    final KindCache<Catalog.Entry<Catalog.Config>> configs;
+    final KindCache<Catalog.Entry<Catalog.Image>> images;
+    final KindCache<Catalog.Entry<Catalog.AccessRole>> roles;
+    final KindCache<Decoded<PodView>> pods;
+    final KindCache<Readers.ServiceSeen> services;
+    final KindCache<Readers.ConfigMapSeen> configMaps;
+    final KindCache<Readers.SecretSeen> secrets;
+    final KindCache<Readers.BudgetSeen> budgets;
 
-    final KindCache<LabelSelector> otherBudgets = new KindCache<>(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
-    private final KindCache<Machine> machines = new KindCache<>(ResourceKind.MACHINE, Readers::machine);
+    final KindCache<LabelSelector> otherBudgets;
+    private final KindCache<Machine> machines;
 
     /** All steps share one copy until a machine changes. */
     private Optional<Map<String, Machine>> machinesByName = Optional.empty();
+
+    Mirror() {
+        this(new Budgets(Runtime.getRuntime().maxMemory()));
+    }
+
+    Mirror(Budgets memory) {
+        this.memory = memory;
+        clusters = cache(ResourceKind.CLUSTER, Readers::cluster);
+        nodes = cache(ResourceKind.NODE, Readers::node);
+        configs = cache(ResourceKind.CONFIG, Readers::config);
+        images = cache(ResourceKind.IMAGE, Readers::image);
+        roles = cache(ResourceKind.ROLE, Readers::role);
+        pods = cache(ResourceKind.POD, Readers::pod);
+        services = cache(ResourceKind.SERVICE, Readers::service);
+        configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
+        secrets = cache(ResourceKind.SECRET, Readers::secret);
+        budgets = cache(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
+        otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
+        machines = cache(ResourceKind.MACHINE, Readers::machine);
+        clusters.reduceBy(Readers.ClusterSeen::withoutSpec);
+    }
+
+    private <T> KindCache<T> cache(ResourceKind kind, Function<KubeObject, T> reader) {
+        return new KindCache<>(
+                kind,
+                reader,
+                new Admission(
+                        kind,
+                        memory,
+                        (namespace, uid) -> clusters.since(namespace, uid).isPresent()));
+    }
+
+    /** Returns why the mirror may lack objects of this cluster. */
+    Optional<String> gap(ClusterDeclaration cluster) {
+        String namespace = cluster.key().namespace();
+        long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
+        return Stream.of(ResourceKind.values())
+                .filter(kind -> kind != ResourceKind.CLUSTER)
+                .flatMap(kind -> of(kind).gaps().of(namespace, cluster.uid(), since).stream())
+                .findFirst();
+    }
 
     synchronized Map<String, Machine> machines() {
         if (machinesByName.isEmpty()) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Tenant;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -17,6 +18,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +32,12 @@ import java.util.function.Function;
  * server.
  *
  * <p>An object belongs to the cluster only if the cluster's UID controls it, whatever its name or labels are (invariant
- * S14). If one member can't be read, the whole cluster counts as obscured, because a missing member would look lost.
+ * S14). If one member can't be read or was left out, the whole cluster counts as obscured, because a missing member would look lost.
  */
 final class Observer {
+
+    /** The status names so many disruption budgets of other people. */
+    private static final int MOST_OTHER_BUDGETS = 10;
 
     private final Mirror mirror;
     private final LateReferences references;
@@ -48,7 +53,7 @@ final class Observer {
         Optional<Cached<Readers.ClusterSeen>> cluster = mirror.clusters.get(ObjectName.of(key));
         return cluster.<Snapshot>map(found -> switch (found.value().declaration()) {
                     case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration) ->
-                        present(declaration, found.value());
+                        present(declaration, found);
                     case Decoded.Unusable<ClusterDeclaration>(String sentence) -> new Undecodable(sentence);
                 })
                 .orElseGet(() -> {
@@ -57,14 +62,22 @@ final class Observer {
                 });
     }
 
-    private Snapshot present(ClusterDeclaration declaration, Readers.ClusterSeen seen) {
+    private Snapshot present(ClusterDeclaration declaration, Cached<Readers.ClusterSeen> cluster) {
         String uid = declaration.uid();
+        Readers.ClusterSeen seen = cluster.value();
         try {
+            refuse(cluster.incomplete());
+            refuse(mirror.gap(declaration));
+            reads(ResourceKind.SECRET, declaration.key())
+                    .forEach(name -> refuse(mirror.secrets
+                            .get(name)
+                            .filter(secret -> secret.ownedBy(uid))
+                            .flatMap(Cached::incomplete)));
             Optional<Credentials> stored = credentials(mirror, declaration);
             stored.ifPresent(credentials -> known.remember(declaration.key(), uid, credentials));
             // ValkeyNodes are read first, so that a pod which one of them names is not missed.
-            SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, uid);
-            SortedMap<NodeName, PodView> pods = members(mirror.pods, uid);
+            SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, declaration);
+            SortedMap<NodeName, PodView> pods = members(mirror.pods, declaration);
             KubernetesView view = new KubernetesView(
                     records,
                     pods,
@@ -90,15 +103,45 @@ final class Observer {
                     own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
                     new Surroundings(
                             mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer()));
+            // An object may have been left out while the others were read.
+            refuse(mirror.gap(declaration));
             boolean invalid = seen.status()
                     .filter(status -> status.state() == ClusterState.INVALID)
                     .isPresent();
             return switch (references.catalogFor(declaration, invalid)) {
-                case Decoded.Usable<Catalog>(Catalog catalog) -> new Present(declaration, catalog, view, seen.status());
+                case Decoded.Usable<Catalog>(Catalog catalog) ->
+                    new Present(declaration, catalog.withTenant(tenant(seen)), view, seen.status());
                 case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
             };
         } catch (UnreadableMemberException e) {
             return new Obscured(declaration, seen.status(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the names under which a cluster has objects of a kind, other than members. */
+    static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
+        return switch (kind) {
+            case SERVICE -> List.of(Names.service(key));
+            case CONFIG_MAP -> List.of(Names.serverConfig(key));
+            case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
+            case SECRET ->
+                List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
+            case CLUSTER, NODE, POD, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> List.of();
+        };
+    }
+
+    /** Returns what the ValkeyCluster says beyond its declaration. */
+    static Tenant tenant(Readers.ClusterSeen seen) {
+        Tenant tenant = seen.unreadUsers().map(Tenant.UNKNOWN::withUnreadUsers).orElse(Tenant.UNKNOWN);
+        return ShardFields.of(seen.resource())
+                .autoscaling()
+                .map(bounds -> tenant.withAutoscalingMaxShards(bounds.maxShards()))
+                .orElse(tenant);
+    }
+
+    private static void refuse(Optional<String> sentence) {
+        if (sentence.isPresent()) {
+            throw new UnreadableMemberException(sentence.get());
         }
     }
 
@@ -107,6 +150,7 @@ final class Observer {
                 .filter(budget -> !budget.ownedBy(cluster.uid())
                         && pods.stream().map(PodView::labels).anyMatch(budget.value()::selects))
                 .map(budget -> budget.name().name())
+                .limit(MOST_OTHER_BUDGETS)
                 .toList();
     }
 
@@ -136,9 +180,10 @@ final class Observer {
                 .flatMap(Readers.SecretSeen::aclFile);
     }
 
-    private static <T> SortedMap<NodeName, T> members(KindCache<Decoded<T>> cache, String uid) {
+    private static <T> SortedMap<NodeName, T> members(KindCache<Decoded<T>> cache, ClusterDeclaration cluster) {
         SortedMap<NodeName, T> members = new TreeMap<>();
-        for (Cached<Decoded<T>> object : cache.ownedBy(uid)) {
+        for (Cached<Decoded<T>> object : cache.ownedBy(cluster.key().namespace(), cluster.uid())) {
+            refuse(object.incomplete());
             switch (object.value()) {
                 case Decoded.Usable<T>(T value) ->
                     members.put(new NodeName(object.name().name()), value);

@@ -310,6 +310,10 @@ final class OwnedWriter {
         mirror.of(kind).written(reply.body(), System.nanoTime());
         Map<String, Object> needed = needed(asked);
         if (!reply.body().has(needed)) {
+            Optional<String> tooLarge = reply.body().tooLarge("");
+            if (tooLarge.isPresent()) {
+                return new ActionResult.Rejected(kind.kind() + " " + name.name() + ": " + tooLarge.get());
+            }
             if (needed.get("status") instanceof Map<?, ?> status
                     && status.entrySet().stream()
                             .anyMatch(field -> !KubeObject.isAbsentOrEmpty(field.getValue())

@@ -9,7 +9,9 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.PodAnnotations;
 import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
@@ -22,10 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Extracts what the mirror keeps of each kind. Everything else is dropped, so that the mirror stays small. */
 final class Readers {
+
+    private static final String USERS = "spec.acl";
 
     private Readers() {}
 
@@ -36,12 +41,28 @@ final class Readers {
      * @param status the last published status
      * @param resource the object for the status writer, which reads the transition times of conditions from it
      * @param finalizers {@code metadata.finalizers}
+     * @param unreadUsers why the declaration lacks {@code spec.acl}
      */
     record ClusterSeen(
             Decoded<ClusterDeclaration> declaration,
             Optional<ClusterStatus> status,
             CustomObject resource,
-            List<String> finalizers) {
+            List<String> finalizers,
+            Optional<String> unreadUsers) {
+
+        /** Returns the little that is needed to write the cluster's status. Nothing else may be decided from it. */
+        ClusterSeen withoutSpec() {
+            Map<String, Object> content = new HashMap<>(resource.content());
+            content.put("spec", Map.of("configRef", "unread", "shards", 1));
+            CustomObject rest = new CustomObject(
+                    resource.namespace(),
+                    resource.name(),
+                    resource.uid(),
+                    resource.generation(),
+                    resource.deleting(),
+                    content);
+            return new ClusterSeen(ResourceDecoder.cluster(rest), status, rest, List.of(), Optional.empty());
+        }
 
         /** True if it is being deleted, and the garbage collector is not at work on it. */
         boolean heldByFinalizer() {
@@ -95,11 +116,46 @@ final class Readers {
                             DnsDomain.OWN)
                     .withRequests(object.metadata().texts("annotations")));
         }
-        return new ClusterSeen(
+        ClusterSeen seen = new ClusterSeen(
                 declaration,
                 ResourceDecoder.clusterStatus(resource),
                 resource,
-                object.metadata().words("finalizers"));
+                object.metadata().words("finalizers"),
+                object.tooLarge(USERS));
+        return incomplete(ResourceKind.CLUSTER, object).isPresent() ? seen.withoutSpec() : seen;
+    }
+
+    /**
+     * Returns why nothing may be decided from what was read of an object. A Service, ConfigMap or budget that lacks a field only
+     * looks changed, and is applied again. A cluster is repaired without its users, as with any unusable spec.
+     */
+    static Optional<String> incomplete(ResourceKind kind, KubeObject object) {
+        Optional<String> field = switch (kind) {
+            case CLUSTER ->
+                object.tooLarge(object.leftOut().stream()
+                        .filter(path -> !path.equals(USERS) && !path.equals("metadata.labels"))
+                        .toArray(String[]::new));
+            case POD, NODE -> object.tooLarge("");
+            case SECRET -> object.tooLarge("data.");
+            case CONFIG, IMAGE, ROLE, SERVICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE -> Optional.empty();
+        };
+        return field.map(sentence -> kind.kind() + " " + object.objectName().name() + ": " + sentence);
+    }
+
+    static Decoded<PodView> pod(KubeObject pod) {
+        Map<String, String> annotations = pod.metadata().texts("annotations");
+        annotations.replaceAll(PodAnnotations::abridged);
+        Map<String, Object> metadata = new HashMap<>(pod.metadata().fields());
+        metadata.put("annotations", annotations);
+        Map<String, Object> fields = new HashMap<>(pod.fields());
+        fields.put("metadata", metadata);
+        return PodReader.read(new KubeObject(fields));
+    }
+
+    private static <T> Catalog.Entry<T> entry(KubeObject object, Function<CustomObject, Catalog.Entry<T>> decoder) {
+        return object.tooLarge("spec")
+                .<Catalog.Entry<T>>map(Catalog.Unusable::new)
+                .orElseGet(() -> decoder.apply(resource(object)));
     }
 
     static Decoded<NodeRecord> node(KubeObject object) {
@@ -107,15 +163,15 @@ final class Readers {
     }
 
     static Catalog.Entry<Catalog.Config> config(KubeObject object) {
-        return ResourceDecoder.config(resource(object));
+        return entry(object, ResourceDecoder::config);
     }
 
     static Catalog.Entry<Catalog.Image> image(KubeObject object) {
-        return ResourceDecoder.image(resource(object));
+        return entry(object, ResourceDecoder::image);
     }
 
     static Catalog.Entry<Catalog.AccessRole> role(KubeObject object) {
-        return ResourceDecoder.role(resource(object));
+        return entry(object, ResourceDecoder::role);
     }
 
     static ConfigMapSeen configMap(KubeObject object) {

@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -21,8 +23,10 @@ import java.util.function.Consumer;
  */
 final class StrayPods implements AutoCloseable {
 
-    /** The pause between two checks of a pod. */
+    /** The first pause between two checks of a pod. It doubles up to {@link #LONGEST_PAUSE}. */
     static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(32);
 
     /** Several checks run at once, so that a slow one, for instance behind a webhook, doesn't delay the others. */
     private static final int CHECKS_AT_ONCE = 4;
@@ -30,6 +34,7 @@ final class StrayPods implements AutoCloseable {
     private final OwnedWriter writer;
     private final KindCache<Decoded<PodView>> pods;
     private final Consumer<KindCache.Change<Decoded<PodView>>> changes;
+    private final Journal journal;
     private final Set<String> scheduled = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor checks = new ScheduledThreadPoolExecutor(
             CHECKS_AT_ONCE,
@@ -45,7 +50,9 @@ final class StrayPods implements AutoCloseable {
     StrayPods(
             OwnedWriter writer,
             KindCache<Decoded<PodView>> pods,
-            Consumer<KindCache.Change<Decoded<PodView>>> changes) {
+            Consumer<KindCache.Change<Decoded<PodView>>> changes,
+            Journal journal) {
+        this.journal = journal;
         this.writer = writer;
         this.pods = pods;
         this.changes = changes;
@@ -77,11 +84,11 @@ final class StrayPods implements AutoCloseable {
 
     private void startChecking(ObjectName name, String uid, Duration pause) {
         if (scheduled.add(uid)) {
-            var _ = checks.schedule(() -> check(name, uid), pause.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = checks.schedule(() -> check(name, uid, pause), pause.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
-    private void check(ObjectName name, String uid) {
+    private void check(ObjectName name, String uid, Duration pause) {
         // From now on, a new watch event may start another check.
         scheduled.remove(uid);
         OwnedWriter.Stray found = OwnedWriter.Stray.UNSETTLED;
@@ -89,12 +96,26 @@ final class StrayPods implements AutoCloseable {
             found = writer.reclaim(ResourceKind.POD, name, uid);
         } finally {
             if (found == OwnedWriter.Stray.UNSETTLED) {
-                startChecking(name, uid, PAUSE);
+                long next = Math.clamp(2 * pause.toSeconds(), PAUSE.toSeconds(), LONGEST_PAUSE.toSeconds());
+                startChecking(name, uid, Duration.ofSeconds(next));
+                if (pause.compareTo(PAUSE) > 0) {
+                    warn(name);
+                }
             }
         }
         if (found == OwnedWriter.Stray.GONE) {
             pods.observedGone(name, uid, System.nanoTime()).ifPresent(changes);
         }
+    }
+
+    private void warn(ObjectName pod) {
+        LinkedHashMap<String, Object> fields = new LinkedHashMap<>();
+        fields.put("kind", ResourceKind.POD.kind());
+        fields.put(
+                "error",
+                "the API server doesn't say whether " + ResourceKind.POD.reference(pod)
+                        + " exists, or refuses to give it its label back");
+        journal.record(new Journal.Entry(Journal.Level.WARN, Mirror.TARGET, "watch failed, will retry", fields));
     }
 
     @Override

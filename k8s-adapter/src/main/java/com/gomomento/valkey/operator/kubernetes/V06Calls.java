@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.kubernetes;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +28,31 @@ final class V06Calls {
     }
 
     List<KubeObject> nodes(ClusterDeclaration cluster) {
-        return body(api.get(ResourceKind.NODE.path(cluster.key().namespace()))).objects("items").stream()
-                .filter(node -> isOf(cluster, node))
-                .toList();
+        List<KubeObject> nodes = new ArrayList<>();
+        try {
+            api.lists().read(ResourceKind.NODE.path(cluster.key().namespace()), node -> {
+                if (isOf(cluster, node)) {
+                    nodes.add(whole(node));
+                }
+                if (nodes.size() > Admission.MOST_PER_CLUSTER) {
+                    throw new Failure("the cluster has more than " + Admission.MOST_PER_CLUSTER + " ValkeyNodes");
+                }
+            });
+        } catch (WatchFailure e) {
+            throw new Failure(e.reason());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure("interrupted");
+        }
+        return nodes;
+    }
+
+    private static KubeObject whole(KubeObject object) {
+        Optional<String> tooLarge = object.tooLarge("");
+        if (tooLarge.isPresent()) {
+            throw new Failure(object.objectName().name() + ": " + tooLarge.get());
+        }
+        return object;
     }
 
     /** Returns the pod of a ValkeyNode if it runs and is meant to. */
@@ -98,7 +121,7 @@ final class V06Calls {
 
     static KubeObject body(Answer answer) {
         if (answer instanceof Answer.Reply reply && reply.successful()) {
-            return reply.body();
+            return whole(reply.body());
         }
         throw new Failure(answer.words());
     }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Tenant;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** Makes the objects of v0.6 those of this operator. */
 final class V06Objects implements AdoptionPort {
@@ -31,14 +33,19 @@ final class V06Objects implements AdoptionPort {
     private final ApiServer api;
     private final V06Calls calls;
     private final Mirror mirror;
-    private final ReferencedSecrets secrets;
+    private final BiFunction<Catalog, ClusterDeclaration, Decoded<Catalog>> complete;
     private final InstantSource clock;
 
-    V06Objects(ApiServer api, Mirror mirror, ReferencedSecrets secrets, InstantSource clock) {
+    /** {@code complete} adds a cluster's Secrets and the labels of its namespace to a catalog. */
+    V06Objects(
+            ApiServer api,
+            Mirror mirror,
+            BiFunction<Catalog, ClusterDeclaration, Decoded<Catalog>> complete,
+            InstantSource clock) {
         this.api = api;
         this.calls = new V06Calls(api);
         this.mirror = mirror;
-        this.secrets = secrets;
+        this.complete = complete;
         this.clock = clock;
     }
 
@@ -46,6 +53,7 @@ final class V06Objects implements AdoptionPort {
     public Optional<Cluster> observe(ClusterKey key) {
         return mirror.clusters
                 .get(ObjectName.of(key))
+                .filter(cluster -> cluster.incomplete().isEmpty())
                 .map(Cached::value)
                 .filter(seen -> seen.finalizers().contains(FINALIZER))
                 .flatMap(seen -> Mirror.readable(seen.declaration())
@@ -97,7 +105,12 @@ final class V06Objects implements AdoptionPort {
                     ? Map.of()
                     : Readers.wholeSecret(calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster))
                             .data();
-            return switch (secrets.addTo(mirror.catalog(), cluster)) {
+            Tenant tenant = Observer.tenant(mirror.clusters
+                    .get(ObjectName.of(cluster.key()))
+                    .map(Cached::value)
+                    .filter(seen -> Mirror.readable(seen.declaration()).isPresent())
+                    .orElseThrow(() -> new V06Calls.Failure("the cluster is gone")));
+            return switch (complete.apply(mirror.catalog().withTenant(tenant), cluster)) {
                 case Decoded.Unusable<Catalog>(String sentence) -> new Unclear(sentence);
                 case Decoded.Usable<Catalog>(Catalog catalog) ->
                     new Found(

@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -50,26 +49,27 @@ final class WatchStream implements AsyncBody.Consumer<List<ByteBuffer>>, AutoClo
     }
 
     /**
-     * Returns the next line, without its line break.
+     * Waits for the next line.
      *
      * @param deadline in {@link System#nanoTime}; after it the connection counts as dead
-     * @return empty if the API server has ended the watch
+     * @return false if the API server has ended the watch
      * @throws WatchFailure if the connection broke or the deadline passed
      */
-    Optional<byte[]> next(long deadline) throws InterruptedException, WatchFailure {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        while (true) {
+    boolean hasMore(long deadline) throws InterruptedException, WatchFailure {
+        do {
             while (current.hasRemaining()) {
-                byte next = current.get();
-                if (next == '\n') {
-                    return Optional.of(line.toByteArray());
+                if (current.get(current.position()) != '\n') {
+                    return true;
                 }
-                line.write(next);
+                current.get();
             }
-            if (!more(deadline)) {
-                return line.size() == 0 ? Optional.empty() : Optional.of(line.toByteArray());
-            }
-        }
+        } while (more(deadline));
+        return false;
+    }
+
+    /** The present line, up to its line break, as {@link #bytes} gives it. */
+    InputStream line(long deadline) {
+        return bytes(deadline, true);
     }
 
     /**
@@ -79,6 +79,10 @@ final class WatchStream implements AsyncBody.Consumer<List<ByteBuffer>>, AutoClo
      *     {@code IOException}
      */
     InputStream bytes(long deadline) {
+        return bytes(deadline, false);
+    }
+
+    private InputStream bytes(long deadline, boolean oneLine) {
         return new InputStream() {
             @Override
             public int read() throws IOException {
@@ -101,27 +105,18 @@ final class WatchStream implements AsyncBody.Consumer<List<ByteBuffer>>, AutoClo
                     throw new IOException("interrupted", e);
                 }
                 int count = Math.min(length, current.remaining());
+                for (int i = 0; oneLine && i < count; i++) {
+                    if (current.get(current.position() + i) == '\n') {
+                        count = i;
+                    }
+                }
+                if (count == 0 && length > 0) {
+                    return -1;
+                }
                 current.get(target, offset, count);
                 return count;
             }
         };
-    }
-
-    /** Returns the rest of the answer, or as much of it as arrives within {@code patience}. */
-    byte[] rest(Duration patience) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        ByteArrayOutputStream rest = new ByteArrayOutputStream();
-        try {
-            for (Optional<byte[]> line = next(deadline); line.isPresent(); line = next(deadline)) {
-                rest.writeBytes(line.get());
-            }
-        } catch (WatchFailure e) {
-            // The caller already has the status code. The text is only an addition.
-            return rest.toByteArray();
-        } finally {
-            close();
-        }
-        return rest.toByteArray();
     }
 
     /** Closes the connection. */
@@ -134,7 +129,8 @@ final class WatchStream implements AsyncBody.Consumer<List<ByteBuffer>>, AutoClo
         if (ended) {
             return false;
         }
-        Piece piece = pieces.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        long left = deadline - System.nanoTime();
+        Piece piece = left < 0 ? null : pieces.poll(left, TimeUnit.NANOSECONDS);
         if (piece == null) {
             throw new WatchFailure("the answer did not end in time, so its connection was closed", false);
         }

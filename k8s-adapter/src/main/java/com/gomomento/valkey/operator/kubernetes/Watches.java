@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,32 +27,31 @@ final class Watches implements AutoCloseable {
     private static final String OBJECT_UPDATED = "object updated";
     static final String RELATED_UPDATED = "related object updated: ";
 
-    /** A single failed check is not logged. */
-    private static final int FAILURES_UNTIL_LOGGED = 2;
+    /** How often the start asks for a pod that was not listed, before it goes on without that cluster. */
+    private static final int ATTEMPTS_AT_START = 3;
 
     private final Mirror mirror;
     private final StrayPods strayPods;
     private final Journal journal;
     private final SortedMap<ResourceKind, KindWatch<?>> watches = new TreeMap<>();
-    private final KindWatch<?> nodes;
+    private final Recount recount;
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile WakeListener listener = (_, _) -> {};
 
     Watches(ApiServer api, Mirror mirror, OwnedWriter writer, Journal journal, InstantSource clock, Pace pace) {
         this.mirror = mirror;
-        this.strayPods = new StrayPods(writer, mirror.pods, change -> changed(ResourceKind.POD, change));
+        this.strayPods = new StrayPods(writer, mirror.pods, change -> changed(ResourceKind.POD, change), journal);
         this.journal = journal;
-        this.nodes = watch(mirror.nodes, api, clock, pace);
+        this.recount = new Recount(api, mirror, strayPods, this::wakeNamespace, journal, clock, pace);
         for (ResourceKind kind : ResourceKind.values()) {
-            watches.put(kind, kind == ResourceKind.NODE ? nodes : watch(mirror.of(kind), api, clock, pace));
+            watches.put(kind, watch(mirror.of(kind), api, clock, pace));
         }
     }
 
     void start(WakeListener wakes) {
         listener = wakes;
-        watches.forEach((kind, watch) ->
-                startThread(kind.kind(), kind == ResourceKind.POD ? () -> runAfterNodes(watch) : watch));
+        watches.forEach((kind, watch) -> startThread(kind.kind(), () -> runInOrder(kind, watch)));
         startThread("all", this::wakeAllOnceSynced);
     }
 
@@ -99,12 +98,19 @@ final class Watches implements AutoCloseable {
 
     /**
      * Lists the pods after the ValkeyNodes. A ValkeyNode may say that its pod was created. If the later list of pods
-     * doesn't contain that pod, it is really gone.
+     * doesn't contain that pod, it is really gone. What clusters own is listed after them, so that it counts for their budgets.
      */
-    private void runAfterNodes(KindWatch<?> pods) {
+    private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
+        Optional<ResourceKind> first = switch (kind) {
+            case POD -> Optional.of(ResourceKind.NODE);
+            case NODE, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> Optional.of(ResourceKind.CLUSTER);
+            case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
+        };
         try {
-            nodes.synced().await();
-            pods.run();
+            if (first.isPresent()) {
+                Objects.requireNonNull(watches.get(first.get())).synced().await();
+            }
+            watch.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -115,13 +121,18 @@ final class Watches implements AutoCloseable {
             for (Map.Entry<ResourceKind, KindWatch<?>> watch : watches.entrySet()) {
                 awaitList(watch.getKey(), watch.getValue());
             }
-            findUnlistedPods();
+            recount.findUnlistedPods(mirror.nodes.all(), ATTEMPTS_AT_START);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;
         }
         ready.countDown();
         mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+        recount.run();
+    }
+
+    private void wakeNamespace(String namespace) {
+        mirror.clusters.in(namespace).forEach(cluster -> wake(Mirror.key(cluster.name()), OBJECT_UPDATED));
     }
 
     /** Does without Nodes if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
@@ -130,38 +141,6 @@ final class Watches implements AutoCloseable {
             if (kind == ResourceKind.MACHINE && watch.health().trouble().isPresent()) {
                 return;
             }
-        }
-    }
-
-    /**
-     * Looks for pods that a ValkeyNode names and that were not listed. They may have lost the label that the watch
-     * selects by while no operator was running.
-     */
-    private void findUnlistedPods() throws InterruptedException {
-        for (Cached<Decoded<NodeRecord>> node : mirror.nodes.all()) {
-            if (node.value() instanceof Decoded.Usable<NodeRecord>(NodeRecord read)
-                    && read.status().podUid().isPresent()
-                    && mirror.pods.get(node.name()).isEmpty()) {
-                find(node.name(), read.status().podUid().get());
-            }
-        }
-    }
-
-    /**
-     * Repeats the check until the API server answers, and wakes no cluster before that. Otherwise the cluster would get
-     * a new pod although the old one may still run.
-     */
-    private void find(ObjectName pod, String uid) throws InterruptedException {
-        for (int failures = 1; !strayPods.find(pod, uid); failures++) {
-            if (failures == FAILURES_UNTIL_LOGGED) {
-                LinkedHashMap<String, Object> fields = new LinkedHashMap<>();
-                fields.put("kind", ResourceKind.POD.kind());
-                fields.put(
-                        "error", "the API server doesn't say whether " + ResourceKind.POD.reference(pod) + " exists");
-                journal.record(
-                        new Journal.Entry(Journal.Level.WARN, Mirror.TARGET, "watch failed, will retry", fields));
-            }
-            Thread.sleep(StrayPods.PAUSE);
         }
     }
 

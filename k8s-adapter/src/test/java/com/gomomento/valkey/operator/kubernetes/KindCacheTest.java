@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.kubernetes.KindCache.Change;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,9 @@ class KindCacheTest {
     private static final ObjectName NAME = new ObjectName("shop", "orders-config");
 
     private final KindCache<String> cache = new KindCache<>(
-            ResourceKind.CONFIG_MAP, object -> object.at("data").text("value").orElse(""));
+            ResourceKind.CONFIG_MAP,
+            object -> object.at("data").text("value").orElse(""),
+            Admission.unlimited(ResourceKind.CONFIG_MAP));
 
     @Test
     void aWriteIsVisibleBeforeItsWatchEvent() {
@@ -137,7 +140,7 @@ class KindCacheTest {
         cache.written(named("late-write", "u2", 20, "kept"), 200);
         cache.written(named("early-write", "u3", 6, "dropped"), 50);
 
-        List<Change<String>> changes = cache.listed(List.of(), "10", 100, _ -> false);
+        List<Change<String>> changes = listed(List.of(), "10", 100);
 
         assertThat(changes).hasSize(2);
         assertThat(cache.all()).extracting(object -> object.value()).containsExactly("kept");
@@ -148,7 +151,7 @@ class KindCacheTest {
     void anObjectWrittenAndDeletedDuringAListIsRemoved() {
         cache.written(object("u1", 10, "new"), 200);
 
-        assertThat(cache.listed(List.of(), "12", 100, _ -> false)).hasSize(1);
+        assertThat(listed(List.of(), "12", 100)).hasSize(1);
         assertThat(value()).isEmpty();
     }
 
@@ -157,7 +160,7 @@ class KindCacheTest {
         cache.observed(cached("u1", 5, "old"));
         cache.knownGone(NAME, "u1", 200);
 
-        cache.listed(List.of(cached("u1", 5, "old")), "10", 100, _ -> false);
+        listed(List.of(cached("u1", 5, "old")), "10", 100);
 
         assertThat(value()).isEmpty();
     }
@@ -166,7 +169,7 @@ class KindCacheTest {
     void aListFromAfterADeleteIsBelieved() {
         cache.knownGone(NAME, "u1", 50);
 
-        cache.listed(List.of(cached("u1", 5, "there after all")), "10", 100, _ -> false);
+        listed(List.of(cached("u1", 5, "there after all")), "10", 100);
 
         assertThat(value()).contains("there after all");
     }
@@ -175,7 +178,7 @@ class KindCacheTest {
     void aListFromBeforeAWriteDoesNotUndoIt() {
         cache.written(object("u1", 10, "new"), 200);
 
-        cache.listed(List.of(cached("u1", 9, "old")), "10", 100, _ -> false);
+        listed(List.of(cached("u1", 9, "old")), "10", 100);
 
         assertThat(value()).contains("new");
     }
@@ -183,14 +186,14 @@ class KindCacheTest {
     @Test
     void objectsAreFoundByTheUidOfTheirOwnerUntilItChanges() {
         cache.observed(owned("u1", 5, "cluster-1"));
-        assertThat(cache.ownedBy("cluster-1")).hasSize(1);
+        assertThat(cache.ownedBy("shop", "cluster-1")).hasSize(1);
 
         cache.observed(owned("u1", 6, "cluster-2"));
 
-        assertThat(cache.ownedBy("cluster-1")).isEmpty();
-        assertThat(cache.ownedBy("cluster-2")).hasSize(1);
+        assertThat(cache.ownedBy("shop", "cluster-1")).isEmpty();
+        assertThat(cache.ownedBy("shop", "cluster-2")).hasSize(1);
         cache.observedGone(NAME, "u1", 1);
-        assertThat(cache.ownedBy("cluster-2")).isEmpty();
+        assertThat(cache.ownedBy("shop", "cluster-2")).isEmpty();
     }
 
     private Optional<String> value() {
@@ -213,6 +216,14 @@ class KindCacheTest {
                         "uid", clusterUid,
                         "controller", true)));
         return cache.read(new KubeObject(Map.of("metadata", metadata)));
+    }
+
+    private List<Change<String>> listed(List<Cached<String>> objects, String version, long asked) {
+        KindCache<String>.Listing listing = cache.new Listing(asked);
+        List<Change<String>> changes = new ArrayList<>();
+        objects.forEach(object -> listing.add(object).ifPresent(changes::add));
+        changes.addAll(listing.finish(version, _ -> false));
+        return changes;
     }
 
     private static KubeObject object(String uid, int version, String value) {

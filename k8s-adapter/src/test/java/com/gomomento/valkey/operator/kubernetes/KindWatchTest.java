@@ -34,10 +34,13 @@ class KindWatchTest {
 
     private final Semaphore read = new Semaphore(0);
     private volatile Function<KubeObject, Readers.ConfigMapSeen> reading = Readers::configMap;
-    private final KindCache<Readers.ConfigMapSeen> cache = new KindCache<>(ResourceKind.CONFIG_MAP, object -> {
-        read.release();
-        return this.reading.apply(object);
-    });
+    private final KindCache<Readers.ConfigMapSeen> cache = new KindCache<>(
+            ResourceKind.CONFIG_MAP,
+            object -> {
+                read.release();
+                return this.reading.apply(object);
+            },
+            Admission.unlimited(ResourceKind.CONFIG_MAP));
     private final List<Journal.Entry> told = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger lists = new AtomicInteger();

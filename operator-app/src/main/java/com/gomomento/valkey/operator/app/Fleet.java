@@ -38,6 +38,7 @@ final class Fleet implements AutoCloseable {
     private final Function<ClusterKey, Runnable> sampler;
     private final Clock clock;
     private final Map<ClusterKey, Runner> runners = new HashMap<>();
+    private final WakePace pace = new WakePace();
     private boolean closed;
 
     /** See {@link ReconcileLoop#step}. */
@@ -119,7 +120,14 @@ final class Fleet implements AutoCloseable {
 
         private String next(Duration requeueAfter) throws InterruptedException {
             String byItself = retry.equals(FIRST_RETRY) ? TIMER : ERROR;
-            return mailbox.take(requeueAfter).orElse(byItself);
+            long begin = System.nanoTime();
+            Optional<String> change = mailbox.take(requeueAfter);
+            if (change.isPresent()) {
+                long now = System.nanoTime();
+                Duration timer = Duration.ofNanos(Math.max(0, requeueAfter.toNanos() - (now - begin)));
+                Thread.sleep(pace.delay(key.namespace(), now, timer));
+            }
+            return change.orElse(byItself);
         }
 
         /**

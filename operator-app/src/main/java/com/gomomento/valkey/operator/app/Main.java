@@ -30,7 +30,8 @@ public final class Main {
 
     private static final Path OWN_NAMESPACE = Path.of("/var/run/secrets/kubernetes.io/serviceaccount/namespace");
     private static final String DEFAULT_NAMESPACE = "valkey-operator";
-    private static final Duration CONFIG_RETRY = Duration.ofSeconds(2);
+    private static final Duration FIRST_CONFIG_RETRY = Duration.ofSeconds(1);
+    private static final Duration LAST_CONFIG_RETRY = Duration.ofSeconds(8);
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger("operator");
 
@@ -105,7 +106,7 @@ public final class Main {
 
     private static Optional<OperatorConfig> readConfig(Fabric8KubernetesPort kubernetes) throws InterruptedException {
         String namespace = ownNamespace();
-        while (true) {
+        for (long pause = FIRST_CONFIG_RETRY.toMillis(); ; pause = Math.min(2 * pause, LAST_CONFIG_RETRY.toMillis())) {
             try {
                 Map<String, String> data = new TreeMap<>(kubernetes
                         .readConfigMap(namespace, OperatorConfig.CONFIG_MAP)
@@ -119,7 +120,7 @@ public final class Main {
                 LOG.atWarn()
                         .addKeyValue("error", String.valueOf(e.getMessage()))
                         .log("operator configuration cannot be read, retrying");
-                Thread.sleep(CONFIG_RETRY);
+                Thread.sleep(pause);
             } catch (IllegalArgumentException e) {
                 LOG.atError()
                         .addKeyValue("error", String.valueOf(e.getMessage()))

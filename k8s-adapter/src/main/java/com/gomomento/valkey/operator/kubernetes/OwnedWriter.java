@@ -119,7 +119,8 @@ final class OwnedWriter {
             return answer.asResult();
         }
         mirror.of(ResourceKind.POD).written(reply.body(), System.nanoTime());
-        return version.equals(reply.body().resourceVersion())
+        // Admission may have put the old size back, so that nothing has changed. The planner counts such tries.
+        return version.equals(reply.body().resourceVersion()) && PodSizing.asksFor(reply.body(), container)
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Applied();
     }

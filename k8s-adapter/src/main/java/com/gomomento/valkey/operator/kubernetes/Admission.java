@@ -30,13 +30,22 @@ final class Admission {
 
     private static final int PER_SLOT = 256;
 
-    /** Steps hold what a cluster and its Secrets say in further forms: resolved, rendered and parsed. */
-    private static final int COPIES = 3;
+    /** Steps hold what a cluster and its Secrets say in further forms, such as resolved and parsed. */
+    private static final int COPIES = 2;
 
     private final ResourceKind kind;
     private final Budgets budgets;
     private final BiPredicate<String, String> isCluster;
     private final Map<ObjectName, Charge> charges = new HashMap<>();
+
+    /**
+     * The most that steps have ever copied of an object, by its account and name. They remember the last usable spec, passwords and
+     * certificates. So this charge outlives the object, and ends with its cluster.
+     */
+    private final Map<Copy, Charge> copies = new HashMap<>();
+
+    private record Copy(Account account, String name) {}
+
     private final Gaps gaps = new Gaps();
 
     /** {@code isCluster} says whether the mirror has a cluster with this namespace and UID. */
@@ -75,7 +84,7 @@ final class Admission {
         Optional<String> refusal = known.isPresent() && siblings >= MOST_PER_CLUSTER
                 ? Optional.of("more than " + MOST_PER_CLUSTER + " objects of the kind " + kind.kind()
                         + " name this cluster as their owner; delete those that the operator did not create")
-                : budgets.replace(before, charge, rank(object, before));
+                : book(object, before, charge);
         if (refusal.isEmpty()) {
             charges.put(object.name(), charge);
         } else if (known.isPresent() && kind != ResourceKind.CLUSTER) {
@@ -84,6 +93,30 @@ final class Admission {
             gaps.ofUnknownCluster(namespace, now, refusal.get());
         }
         return refusal;
+    }
+
+    private Optional<String> book(Cached<?> object, Optional<Charge> before, Charge charge) {
+        Rank rank = rank(object, before);
+        Copy copy = new Copy(charge.account(), object.name().name());
+        long copied = Optional.ofNullable(copies.get(copy)).map(Charge::bytes).orElse(0L);
+        long more = charge.account().purpose() == Purpose.CLUSTER ? Math.max(0, copied(object) - copied) : 0;
+        Optional<String> refusal = budgets.replace(before, new Charge(charge.account(), charge.bytes() + more), rank);
+        if (refusal.isEmpty() && more > 0) {
+            copies.put(copy, new Charge(charge.account(), copied + more));
+        }
+        return refusal;
+    }
+
+    /** Gives back what was booked for the steps of clusters that are gone. */
+    void sweep() {
+        copies.values().removeIf(charge -> {
+            boolean gone = !isCluster.test(
+                    charge.account().namespace(), charge.account().cluster());
+            if (gone) {
+                budgets.release(charge);
+            }
+            return gone;
+        });
     }
 
     /** Books the small rest of a cluster that has outgrown its budget. It may exceed the budget, so that its status is written. */
@@ -125,22 +158,31 @@ final class Admission {
     }
 
     private long bytes(Cached<?> object) {
-        long kept = PER_SLOT + Weight.of(object);
-        if (object.value() instanceof Readers.ClusterSeen cluster) {
-            return PER_CLUSTER
-                    + kept
-                    + Mirror.readable(cluster.declaration())
-                            .map(Admission::work)
-                            .orElse(0L);
-        }
-        return kind == ResourceKind.SECRET ? COPIES * kept : kept + (kind == ResourceKind.POD ? PER_POD : 0);
+        long members = declaration(object)
+                .map(cluster -> Math.clamp(cluster.shards() * (1L + cluster.replicasPerShard()), 0, MOST_PER_CLUSTER))
+                .orElse(0);
+        return PER_SLOT
+                + Weight.of(object)
+                + members * PER_DECLARED_MEMBER
+                + (kind == ResourceKind.CLUSTER ? PER_CLUSTER : 0)
+                + (kind == ResourceKind.POD ? PER_POD : 0);
     }
 
-    private static long work(ClusterDeclaration cluster) {
-        long members = Math.clamp(cluster.shards() * (1L + cluster.replicasPerShard()), 0, MOST_PER_CLUSTER);
-        long permissions = cluster.acl().stream()
-                .mapToLong(user -> user.permissions().size())
-                .sum();
-        return members * PER_DECLARED_MEMBER + permissions * PER_PERMISSION + (COPIES - 1) * Weight.of(cluster);
+    private long copied(Cached<?> object) {
+        return kind == ResourceKind.SECRET
+                ? COPIES * Weight.of(object.value())
+                : declaration(object)
+                        .map(cluster -> COPIES * Weight.of(cluster)
+                                + cluster.acl().stream()
+                                        .mapToLong(user -> (long) PER_PERMISSION
+                                                * user.permissions().size())
+                                        .sum())
+                        .orElse(0L);
+    }
+
+    private static Optional<ClusterDeclaration> declaration(Cached<?> object) {
+        return object.value() instanceof Readers.ClusterSeen cluster
+                ? Mirror.readable(cluster.declaration())
+                : Optional.empty();
     }
 }

@@ -1,15 +1,13 @@
 package com.gomomento.valkey.operator.kubernetes;
 
+import com.gomomento.valkey.operator.kubernetes.Deletions.Gone;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,12 +30,6 @@ import java.util.stream.Stream;
  */
 final class KindCache<T> {
 
-    /** Longer than any answer or event can be late. By then the watch has listed all objects again. */
-    private static final long REMEMBER_GONE_NANOS = Duration.ofMinutes(10).toNanos();
-
-    /** Bounds what a flood of deletions leaves behind. Kubernetes needs longer for so many than any answer can be late. */
-    private static final int MOST_GONE = 10_000;
-
     /** A change in the mirror. {@code before} is empty for a new object, {@code after} for one that is gone. */
     record Change<T>(Optional<Cached<T>> before, Optional<Cached<T>> after) {}
 
@@ -56,14 +48,6 @@ final class KindCache<T> {
         }
     }
 
-    /**
-     * A deleted object.
-     *
-     * @param at when we learned of the deletion, in {@link System#nanoTime}
-     * @param confirmed true if the API server itself answered that the object is gone; false if a watch event said so
-     */
-    private record Gone(long at, boolean confirmed) {}
-
     private final ResourceKind kind;
     private final Function<KubeObject, T> reader;
     private volatile String path;
@@ -78,9 +62,7 @@ final class KindCache<T> {
     /** When each object came into the mirror, by namespace and UID. */
     private final Map<ObjectName, Long> since = new ConcurrentHashMap<>();
 
-    /** The oldest first. */
-    private final SequencedMap<String, Gone> gone = new LinkedHashMap<>();
-
+    private final Deletions gone = new Deletions();
     private Optional<UnaryOperator<T>> reduction = Optional.empty();
 
     /**
@@ -134,6 +116,11 @@ final class KindCache<T> {
         return intake;
     }
 
+    /** See {@link Admission#sweep}. */
+    synchronized void sweep() {
+        admission.sweep();
+    }
+
     Gaps gaps() {
         return admission.gaps();
     }
@@ -160,16 +147,21 @@ final class KindCache<T> {
 
     /** Reads one object from the API server into the mirror. Returns false if the API server does not say how it is. */
     boolean reread(ApiServer api, ObjectName name) {
+        return whyUnread(api, name).isEmpty();
+    }
+
+    /** As {@link #reread}, but returns the reason for a failure. */
+    Optional<String> whyUnread(ApiServer api, ObjectName name) {
         Optional<String> known = get(name).map(Cached::uid);
-        if (!(api.get(kind.path(name), intake) instanceof Answer.Reply reply)) {
-            return false;
-        }
-        if (reply.successful()) {
+        Answer answer = api.get(kind.path(name), intake);
+        if (answer instanceof Answer.Reply reply && reply.successful()) {
             seen(reply.body(), System.nanoTime());
-        } else if (reply.notFound()) {
+        } else if (answer instanceof Answer.Reply reply && reply.notFound()) {
             known.ifPresent(uid -> knownGone(name, uid, System.nanoTime()));
+        } else {
+            return Optional.of(answer.words());
         }
-        return reply.successful() || reply.notFound();
+        return Optional.empty();
     }
 
     ResourceKind kind() {
@@ -204,9 +196,7 @@ final class KindCache<T> {
 
     /** Stores an object from a watch event. Returns the change, or empty if readers would see no difference. */
     synchronized Optional<Change<T>> observed(Cached<T> object) {
-        boolean deletedByUs = Optional.ofNullable(gone.get(object.uid()))
-                .filter(Gone::confirmed)
-                .isPresent();
+        boolean deletedByUs = gone.of(object.uid()).filter(Gone::confirmed).isPresent();
         if (deletedByUs) {
             return Optional.empty();
         }
@@ -249,7 +239,7 @@ final class KindCache<T> {
         Optional<Change<T>> add(Cached<T> object) {
             synchronized (KindCache.this) {
                 unlisted.remove(object.name());
-                boolean goneSince = Optional.ofNullable(gone.get(object.uid()))
+                boolean goneSince = gone.of(object.uid())
                         .filter(deletion -> deletion.at() - asked >= 0)
                         .isPresent();
                 boolean overtaken = Optional.ofNullable(slots.get(object.name()))
@@ -307,7 +297,7 @@ final class KindCache<T> {
                 && slot.object().uid().equals(object.uid())
                 && slot.object().reaches(object)
                 && !(changed && slot.object().resourceVersion().equals(object.resourceVersion()));
-        if (late || gone.containsKey(object.uid())) {
+        if (late || gone.of(object.uid()).isPresent()) {
             return Optional.empty();
         }
         boolean unreported = (othersToo && changed) || (slot != null && slot.unreported());
@@ -320,12 +310,7 @@ final class KindCache<T> {
     }
 
     private Optional<Change<T>> forget(ObjectName name, String uid, Gone deletion) {
-        while (!gone.isEmpty()
-                && (gone.size() >= MOST_GONE
-                        || deletion.at() - gone.firstEntry().getValue().at() > REMEMBER_GONE_NANOS)) {
-            gone.pollFirstEntry();
-        }
-        gone.putLast(uid, deletion);
+        gone.add(uid, deletion);
         Slot<T> slot = slots.get(name);
         return slot != null && slot.object().uid().equals(uid) ? drop(name) : Optional.empty();
     }

@@ -74,19 +74,19 @@ final class NamedSecret implements AutoCloseable {
                 .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, pace)));
     }
 
-    /** Reads the Secret from the API server. Returns false if it doesn't say how the Secret is. */
-    boolean reread(ApiServer api) {
-        if (!cache.reread(api, key.name())) {
-            return false;
+    /** Reads the Secret from the API server. Returns the reason if it doesn't say how the Secret is. */
+    Optional<String> reread(ApiServer api) {
+        Optional<String> failure = cache.whyUnread(api, key.name());
+        if (failure.isEmpty()) {
+            known = true;
         }
-        known = true;
-        return true;
+        return failure;
     }
 
     /** Reads the Secret, and wakes its clusters if it has changed. */
     void poll(ApiServer api) {
         Optional<Decoded<Catalog.Secret>> before = content();
-        if (reread(api) && !before.equals(content())) {
+        if (reread(api).isEmpty() && !before.equals(content())) {
             wake();
         }
     }

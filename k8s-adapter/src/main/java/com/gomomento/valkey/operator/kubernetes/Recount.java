@@ -73,6 +73,7 @@ final class Recount implements Runnable {
                 Thread.sleep(FIRST_PAUSE);
                 Set<String> namespaces = new TreeSet<>();
                 for (ResourceKind kind : ResourceKind.values()) {
+                    mirror.of(kind).sweep();
                     namespaces.addAll(mirror.of(kind).gaps().namespaces());
                 }
                 rounds.keySet().retainAll(namespaces);

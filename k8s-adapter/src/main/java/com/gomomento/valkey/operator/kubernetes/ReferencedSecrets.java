@@ -85,8 +85,9 @@ final class ReferencedSecrets implements AutoCloseable {
                 case Decoded.Unusable<NamedSecret>(String sentence) -> unread.put(name, sentence);
                 case Decoded.Usable<NamedSecret>(NamedSecret secret) -> {
                     needed.add(secret);
-                    if (!secret.known() && !secret.reread(api)) {
-                        return new Decoded.Unusable<>("Secret " + name + " could not be read");
+                    Optional<String> failure = secret.known() ? Optional.empty() : secret.reread(api);
+                    if (failure.isPresent()) {
+                        return new Decoded.Unusable<>("Secret " + name + " could not be read: " + failure.get());
                     }
                     Optional<Decoded<Catalog.Secret>> content = secret.content();
                     if (content.orElse(null) instanceof Decoded.Usable<Catalog.Secret>(Catalog.Secret data)) {
@@ -105,7 +106,7 @@ final class ReferencedSecrets implements AutoCloseable {
 
     /** Reads the cluster's Secrets past their watches. Returns false if one could not be read. */
     boolean reread(ClusterKey cluster) {
-        return usedBy(cluster).stream().allMatch(secret -> secret.reread(api));
+        return usedBy(cluster).stream().allMatch(secret -> secret.reread(api).isEmpty());
     }
 
     void forget(ClusterKey cluster) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -115,6 +116,80 @@ class CrowdedNamespaceTest {
         await(() -> patches.stream()
                 .anyMatch(patch -> patch.contains("wide-49/status")
                         && patch.contains("the objects of namespace loud have used up their 32 MiB")));
+    }
+
+    @Test
+    void aClusterThatOutgrowsItsNamespaceStaysAndIsHaltedUntilThereIsRoom() throws Exception {
+        cluster("loud", "a-growing", "");
+        start();
+        Budgets.Charge others = new Budgets.Charge(new Budgets.Account("loud", Budgets.Purpose.OTHERS, ""), 32 << 20);
+        mirror.memory.force(others);
+        put(ResourceKind.CLUSTER, "loud", "a-growing", 2, "}, \"spec\": {\"configRef\": \"small\", \"shards\": 500}");
+        port.refresh(present("loud", "a-growing").declaration());
+
+        assertThat(observe("loud", "a-growing"))
+                .isInstanceOfSatisfying(
+                        Obscured.class, halted -> assertThat(halted.reason()).contains("namespace loud"));
+        mirror.memory.release(others);
+        await(() -> observe("loud", "a-growing") instanceof Present);
+        assertThat(present("loud", "a-growing").declaration().shards()).isEqualTo(500);
+    }
+
+    /** Steps remember passwords after their Secret is deleted. Otherwise a tenant could fill the heap one Secret after the other. */
+    @Test
+    void whatStepsRememberIsBookedUntilItsClusterIsGone() {
+        String password = "YWFh".repeat(200_000);
+        int kept = 0;
+        for (int i = 0; i < 30; i++) {
+            kept += keepsAndLoses("c" + i, password) ? 1 : 0;
+        }
+        assertThat(kept).isBetween(10, 15);
+
+        mirror.clusters.observedGone(new ObjectName("loud", "c0"), "c0", System.nanoTime());
+        mirror.secrets.sweep();
+        assertThat(keepsAndLoses("next", password)).isTrue();
+    }
+
+    private boolean keepsAndLoses(String cluster, String password) {
+        ObjectName secret = Names.credentials(new ClusterKey("loud", cluster));
+        mirror.clusters.written(
+                new KubeObject(Map.of(
+                        "metadata", Map.of("namespace", "loud", "name", cluster, "uid", cluster),
+                        "spec", Map.of("configRef", "small", "shards", 1),
+                        "status", Map.of("formedAt", "2026-01-01T00:00:00Z"))),
+                System.nanoTime());
+        Map<String, Object> owner = Map.of(
+                "apiVersion",
+                "valkey.gomomento.com/v1alpha1",
+                "kind",
+                "ValkeyCluster",
+                "name",
+                cluster,
+                "uid",
+                cluster,
+                "controller",
+                true);
+        Optional<String> refusal = mirror.secrets.seen(
+                new KubeObject(Map.of(
+                        "metadata",
+                                Map.of(
+                                        "namespace",
+                                        "loud",
+                                        "name",
+                                        secret.name(),
+                                        "uid",
+                                        secret.name(),
+                                        "ownerReferences",
+                                        List.of(owner)),
+                        "data",
+                                Map.of(
+                                        Names.OPERATOR_PASSWORD_KEY,
+                                        password,
+                                        Names.REPLICATION_PASSWORD_KEY,
+                                        password))),
+                System.nanoTime());
+        mirror.secrets.observedGone(secret, secret.name(), System.nanoTime());
+        return refusal.isEmpty();
     }
 
     @Test

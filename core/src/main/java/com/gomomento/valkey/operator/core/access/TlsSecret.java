@@ -25,7 +25,9 @@ public final class TlsSecret {
         String name = "TLS Secret " + quoted;
         Catalog.Secret secret = catalog.secrets().get(cluster.tlsSecret().orElseThrow());
         if (secret == null) {
-            return faulty(name + " not found in namespace \"" + cluster.key().namespace() + "\"");
+            return faulty(catalog.tenant()
+                    .unreadSecret(cluster.tlsSecret().orElseThrow())
+                    .orElse(name + " not found in namespace \"" + cluster.key().namespace() + "\""));
         }
         if (secret.data().isEmpty()) {
             return faulty(name + " has no data");

@@ -108,8 +108,16 @@ class HostileTenantIT {
         open.awaitState("Active", LIMIT);
         try (RespConnection anybody = RespConnection.open(open.addresses().getFirst(), LIMIT)) {
             anybody.call("ACL", "SETUSER", "big", "~" + "x".repeat(70 << 20));
+            Patience.until(
+                    LIMIT,
+                    "the operator to meet the large user",
+                    () -> scenario.bench().log().of(clutter.namespace()).stream()
+                            .anyMatch(line -> line.says("users of a server are too large to read")));
+            // The operator removes that user. This stays, also while the operator restarts.
+            anybody.call("CONFIG", "SET", "availability-zone", "z".repeat(5 << 20));
         }
 
+        open.awaitMessage("its reply to INFO exceeds", LIMIT);
         forged.awaitMessage("Pod forged-0: spec.containers is too large", LIMIT);
         scenario.handle(clutter.namespace(), "wide-" + (WIDE - 1)).awaitMessage("have used up their", LIMIT);
         named.awaitState("Active", LIMIT);

@@ -41,6 +41,8 @@ final class ApiServer implements AutoCloseable {
     /** So a namespace with slow or large answers leaves most calls to the others. Kinds without a namespace count as one. */
     static final int CALLS_PER_NAMESPACE = 12;
 
+    private static final String JSON = "application/json";
+    private static final String METADATA_ONLY = JSON + ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1," + JSON;
     private static final Pattern NAMESPACE = Pattern.compile("/namespaces/([^/?]+)");
 
     /**
@@ -78,7 +80,12 @@ final class ApiServer implements AutoCloseable {
 
     /** Reads {@code path}, and decodes only so much of the answer. */
     Answer get(String path, Intake intake) {
-        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake);
+        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, JSON);
+    }
+
+    /** Reads only the metadata of one object, however large its content is. */
+    Answer metadata(String path, Intake intake) {
+        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, METADATA_ONLY);
     }
 
     /** Returns a reader of lists that waits as long as other calls do. */
@@ -96,7 +103,7 @@ final class ApiServer implements AutoCloseable {
      * waiting, because the reason for the deletion may no longer hold.
      */
     Answer delete(String path, Map<String, ?> body) {
-        return call(withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), Intake.USUAL);
+        return call(withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), Intake.USUAL, JSON);
     }
 
     /** Changes only the fields in {@code body}: a JSON merge patch (RFC 7386). */
@@ -169,12 +176,12 @@ final class ApiServer implements AutoCloseable {
     }
 
     private Answer call(HttpRequest.Builder builder, String path) {
-        return call(builder, path, LONGEST_CALL, Intake.USUAL);
+        return call(builder, path, LONGEST_CALL, Intake.USUAL, JSON);
     }
 
-    private Answer call(HttpRequest.Builder builder, String path, Duration longest, Intake intake) {
+    private Answer call(HttpRequest.Builder builder, String path, Duration longest, Intake intake, String accept) {
         HttpRequest request = builder.uri(address(path))
-                .header("Accept", "application/json")
+                .header("Accept", accept)
                 .timeout(longest.toMillis(), TimeUnit.MILLISECONDS)
                 .build();
         Matcher namespace = NAMESPACE.matcher(path);

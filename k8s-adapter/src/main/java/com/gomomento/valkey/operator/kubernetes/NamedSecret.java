@@ -76,6 +76,17 @@ final class NamedSecret implements AutoCloseable {
 
     /** Reads the Secret from the API server. Returns the reason if it doesn't say how the Secret is. */
     Optional<String> reread(ApiServer api) {
+        Optional<String> version = cache.get(key.name()).map(Cached::resourceVersion);
+        if (known && !crowdedOut && version.isPresent()) {
+            // This is asked often, and the keys that nobody needs may have a megabyte.
+            Answer answer = api.metadata(ResourceKind.SECRET.path(key.name()), cache.intake());
+            if (!(answer instanceof Answer.Reply reply)) {
+                return Optional.of(answer.words());
+            }
+            if (reply.successful() && version.get().equals(reply.body().resourceVersion())) {
+                return Optional.empty();
+            }
+        }
         Optional<String> failure = cache.whyUnread(api, key.name());
         if (failure.isEmpty()) {
             known = true;

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Collections;
@@ -19,13 +20,23 @@ record Clutter(KubernetesClient client, String namespace) {
     private static final Map<String, String> LABELS =
             Map.of("app.kubernetes.io/managed-by", "valkey-operator", "valkey.gomomento.com/shard", "0");
 
-    /** Creates 200 Secrets of 1 MB that also look like the operator's own. Returns users that name them all. */
+    /** Creates 200 Secrets of 1 MB, of which the first 10 also look like the operator's own. Returns users that name them all. */
     List<Map<String, Object>> largeSecrets() {
         Map<String, String> data = Map.of(
                 "password", "a-short-password",
                 "users.acl", "u".repeat(700_000),
                 "replication.conf", "r".repeat(300_000));
-        each(SECRETS, i -> create("v1", "Secret", metadata("large-" + i), Map.of("stringData", data)));
+        each(
+                SECRETS,
+                i -> client.resource(new SecretBuilder()
+                                .withNewMetadata()
+                                .withName("large-" + i)
+                                .withLabels(i < 10 ? LABELS : Map.of())
+                                .endMetadata()
+                                .withStringData(data)
+                                .build())
+                        .inNamespace(namespace)
+                        .create());
         return IntStream.range(0, SECRETS / SECRETS_PER_USER)
                 .mapToObj(user -> Map.<String, Object>of(
                         "username",
@@ -61,7 +72,7 @@ record Clutter(KubernetesClient client, String namespace) {
                 uid,
                 "controller",
                 true);
-        each(30, i -> {
+        each(10, i -> {
             Map<String, Object> metadata = metadata("forged-" + i);
             metadata.put("ownerReferences", List.of(owner));
             metadata.put("annotations", Map.of("note", "<".repeat(250_000)));

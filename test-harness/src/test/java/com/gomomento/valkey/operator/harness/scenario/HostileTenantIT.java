@@ -15,8 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * One tenant exceeds every budget at once, and the operator has its shipped 384 MiB. Without the budgets it runs out of memory,
@@ -30,6 +32,7 @@ class HostileTenantIT {
     private static final int WIDE = 30;
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anotherTenantIsStillRepaired(Scenario scenario) throws IOException {
         KubernetesClient client = scenario.bench().client();
         Operator operator = scenario.bench().operator();

@@ -48,7 +48,11 @@ class RestrictedConfigIT {
         shop.awaitMessage("may not be used in namespace", LIMIT);
         scenario.change(ValkeyKind.CONFIG, base, Map.of("acl", shared(NEXT_HASH)));
         scenario.bench().operator().kill();
-        String lost = shop.member(0, false).getMetadata().getName();
+        String lost = shop.view().nodes().stream()
+                .filter(node -> node.role().equals("replica"))
+                .findFirst()
+                .orElseThrow()
+                .name();
         scenario.faults().deleteAtOnce(shop.pod(lost));
         Patience.until(LIMIT, "the refused cluster to get a new replica", () -> {
             List<ClusterView.Node> nodes = shop.view().nodes();

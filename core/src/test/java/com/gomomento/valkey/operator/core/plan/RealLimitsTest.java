@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.ClaimSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Replicate;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -200,6 +201,21 @@ class RealLimitsTest {
 
         primary.usedBytes = share(40);
         assertThat(actions(scene.plan(), Replicate.class)).hasSize(1);
+    }
+
+    @Test
+    void aCacheWhosePodNotesNothingEvictsForItsSuccessorToo() {
+        scene.directives.put("maxmemory-policy", "allkeys-lru");
+        make();
+        newReplica();
+        admit(40, replica);
+        primary.ofOldRelease = true;
+        primary.maxBytes = 0;
+        primary.usedBytes = 69 * MIB;
+
+        assertThat(actions(scene.plan(), SetDirectives.class))
+                .anyMatch(set -> set.node().equals(primary.name)
+                        && set.changes().equals(Map.of("maxmemory", Long.toString(share(40)))));
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class FailedHandovers {
             draft.because(
                     Reason.Kind.REFUSED,
                     "primary " + primary.name() + " could not hand over, " + count
-                            + " times in a row, and each try stops its writes; the operator tries again when writes are few or the spec changes,"
+                            + " times in a row, and each try stops its writes; the operator tries again when the load or the spec changes,"
                             + " or if you delete the pod of a replica");
             return true;
         }

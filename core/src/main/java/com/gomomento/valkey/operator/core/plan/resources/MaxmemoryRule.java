@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Gap: somebody else has set a pod's memory limit, and {@code maxmemory} does not fit it.
@@ -41,26 +42,29 @@ public final class MaxmemoryRule implements Rule {
         boolean mayShrink = situation.basis() == Situation.Basis.DECLARED
                 && MemoryFit.lack(situation).isEmpty();
         for (Member member : following) {
-            ShardMemory.limits(member, situation).ifPresent(limits -> {
-                long ofSpec = ServerConfig.maxmemory(situation.spec());
-                long allowed = ShardMemory.maxmemory(member, situation);
-                // A server holds less before its pod shrinks or is replaced by a smaller one.
-                boolean shrinks = mayShrink && limits.usersMaxmemory().isEmpty() && ofSpec < limits.maxmemoryAsMade();
-                set(member, limits, shrinks ? Math.min(allowed, ofSpec) : allowed, situation, draft);
-            });
+            long allowed = ShardMemory.maxmemory(member, situation);
+            long ofSpec = ServerConfig.maxmemory(situation.spec());
+            Optional<PodLimits> limits = ShardMemory.limits(member, situation);
+            // A server holds less before its pod shrinks or is replaced by a smaller one.
+            boolean shrinks = mayShrink
+                    && limits.filter(known -> known.usersMaxmemory().isEmpty() && ofSpec < known.maxmemoryAsMade())
+                            .isPresent();
+            // A pod of v0.6 does not note what it was made with. It only makes room for its successors.
+            long own = limits.map(PodLimits::maxmemory).orElseGet(() -> ShardMemory.present(member));
+            set(member, own, Math.min(allowed, shrinks ? Math.min(own, ofSpec) : own), situation, draft);
             if (ShardMemory.isTooSmall(member, situation)) {
                 tellTooSmall(member, situation, draft);
             }
         }
     }
 
-    private static void set(Member member, PodLimits limits, long wanted, Situation situation, Draft draft) {
+    private static void set(Member member, long own, long wanted, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         Shard shard = situation.shardOf(member);
         long present = ShardMemory.present(member);
         // The note goes only when nothing is left to undo. A pod of the shard may be half way to a new size.
         boolean follows = present != wanted
-                || wanted != limits.maxmemory()
+                || wanted != own
                 || ShardMemory.differs(shard, situation)
                 || !ShardMemory.isComplete(shard, situation);
         if (follows != RunningDirectives.followsLimits(pod)) {

@@ -101,8 +101,7 @@ public final class ShardMemory {
         boolean waits = follows(lead, situation)
                 && (outgrows(lead, member, situation)
                         || limits(member, situation)
-                                .filter(limits -> present(lead) > limits.maxmemory()
-                                        && limits(lead, situation).isPresent())
+                                .filter(limits -> present(lead) > limits.maxmemory())
                                 .isPresent());
         return waits
                 ? Optional.of("the data of " + lead.name() + " fits into the memory limit of " + member.name())

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
@@ -46,8 +47,8 @@ final class Targets {
         Optional<Credentials> credentials = view.credentials();
         if (credentials.isPresent()) {
             for (PodView pod : view.pods().values()) {
-                boolean runs =
-                        pod.phase() == PodView.Phase.RUNNING && !(pod.terminating() && canBeSkipped(pod, ledger, now));
+                boolean runs = pod.phase() == PodView.Phase.RUNNING
+                        && !(pod.terminating() && canBeSkipped(pod, view, ledger, now));
                 if (runs && pod.ip().isPresent()) {
                     targets.put(
                             pod.name(),
@@ -92,13 +93,21 @@ final class Targets {
     /**
      * True if a pod that was told to end is not asked now, because waiting for its answer would hold up the rest. It is not asked
      * before its deadline. If the kubelet is stuck or cut off, the server may live on after that. So it is asked until it has
-     * been silent for 15 s, and then with each heartbeat.
+     * been silent for 15 s, and then with each heartbeat. If it may have the last copy of its shard, it is always asked, because
+     * the operator may be the one that was cut off, and the shard must not come back empty for an old silence.
      */
-    private static boolean canBeSkipped(PodView pod, Ledger ledger, Instant now) {
+    private static boolean canBeSkipped(PodView pod, KubernetesView view, Ledger ledger, Instant now) {
         Instant silence = ledger.silentSince().getOrDefault(pod.name(), now);
         boolean mayEnd = pod.deadline().filter(now::isBefore).isPresent();
         boolean silent =
                 !silence.plus(SILENT).isAfter(now) && ledger.nextHeartbeat().isAfter(now);
-        return mayEnd || silent;
+        return mayEnd || (silent && hasActiveSibling(pod, view));
+    }
+
+    private static boolean hasActiveSibling(PodView pod, KubernetesView view) {
+        return view.pods().values().stream()
+                .filter(other -> other.shard().equals(pod.shard()) && other.ready() && !other.terminating())
+                .flatMap(other -> Stream.ofNullable(view.records().get(other.name())))
+                .anyMatch(record -> record.status().lifecycle() == Lifecycle.ACTIVE);
     }
 }

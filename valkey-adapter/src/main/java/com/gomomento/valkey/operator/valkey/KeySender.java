@@ -1,11 +1,11 @@
 package com.gomomento.valkey.operator.valkey;
 
 import com.gomomento.valkey.operator.core.model.SecretText;
-import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.MoveCheck;
 import com.gomomento.valkey.operator.core.plan.MoveHarm;
 import com.gomomento.valkey.operator.valkey.ActionExecutor.Seen;
 import com.gomomento.valkey.operator.valkey.SlotKeys.SlotKey;
+import com.gomomento.valkey.operator.valkey.SlotKeys.Weight;
 import com.gomomento.valkey.operator.valkey.SlotMove.Stopped;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,10 +92,10 @@ final class KeySender {
         boolean more = true;
         while (more && hasTime()) {
             List<SlotKey> listed = keys.list(slot, database, MOST_KEYS);
-            List<KeySize> sizes = keys.weigh(listed);
+            List<Weight> weights = keys.weigh(listed);
             List<SlotKey> movable = new ArrayList<>();
             for (int i = 0; i < listed.size(); i++) {
-                Optional<String> refusal = check.refusal(sizes.get(i));
+                Optional<String> refusal = check.refusal(weights.get(i).size());
                 if (refusal.isEmpty()) {
                     movable.add(listed.get(i));
                 } else if (stays.isEmpty()) {
@@ -127,7 +127,7 @@ final class KeySender {
         int done = 0;
         while (done < all.size() && hasTime()) {
             List<SlotKey> some = batch(all.subList(done, all.size()));
-            KeySize first = keys.weigh(some).getFirst();
+            Weight first = keys.weigh(some).getFirst();
             long start = System.nanoTime();
             Reply reply = migrate(some, first, replace);
             Duration took = Duration.ofNanos(System.nanoTime() - start);
@@ -136,7 +136,7 @@ final class KeySender {
                     return Optional.of(failure(first, took, refusal));
                 }
                 if (refusal.hasCode("IOERR") && !(executor.look(target.target()) instanceof Seen)) {
-                    throw new Stopped("moving keys of slot " + first.slot() + ": " + words(refusal));
+                    throw new Stopped("moving keys of slot " + first.size().slot() + ": " + words(refusal));
                 }
                 alone = some.size();
                 keysAtATime = 1;
@@ -146,10 +146,10 @@ final class KeySender {
             done += some.size();
             alone = Math.max(0, alone - 1);
             if (!reply.equals(new Reply.Text("NOKEY"))) {
-                arrivals.add(first.slot(), first.database(), some.size());
+                arrivals.add(first.size().slot(), first.size().database(), some.size());
             }
-            if (some.size() == 1 && check.isHarmful(took)) {
-                throw new Stopped(MoveHarm.blocked(first, source.target().name(), took, "it has moved"));
+            if (check.isHarmful(took)) {
+                throw harm(first, took, "the keys have moved");
             }
             keysAtATime = took.compareTo(LONG_BATCH) > 0
                     ? Math.max(1, keysAtATime / 2)
@@ -158,38 +158,46 @@ final class KeySender {
         return Optional.empty();
     }
 
-    /** Returns the first of these keys, and as many more as are quick to send. */
+    /** Returns the first of these keys, and as many more as are quick to send. A risky key goes alone, so that it can be named. */
     private List<SlotKey> batch(List<SlotKey> rest) throws NoAnswer, Stopped {
         List<SlotKey> most = rest.subList(0, Math.min(alone > 0 ? 1 : keysAtATime, rest.size()));
         Duration pause = Duration.ZERO;
         int count = 0;
-        for (KeySize size : keys.weigh(most)) {
-            pause = pause.plus(check.pause(size));
-            if (count > 0 && (size.isLarge() || pause.compareTo(LONG_BATCH) > 0)) {
+        for (Weight weight : keys.weigh(most)) {
+            pause = pause.plus(check.pause(weight.size()));
+            if (weight.risky() || pause.compareTo(LONG_BATCH) > 0) {
                 break;
             }
             count++;
-            if (size.isLarge()) {
-                break;
-            }
         }
-        return most.subList(0, count);
+        return most.subList(0, Math.max(1, count));
     }
 
     /**
-     * Returns why a key that was sent alone stays, if trying it did no harm.
+     * Returns why a key that was sent alone stays, if the target has refused it and trying did no harm.
      *
-     * @throws Stopped if the source has waited for it, or has packed a large key in vain
+     * @throws Stopped if the connection has failed, or if the source has packed a large key in vain
      */
-    private String failure(KeySize key, Duration took, Reply.Refusal refusal) throws Stopped {
-        if (refusal.hasCode("IOERR") && refusal.words().contains("connecting")) {
-            throw new Stopped(
-                    MoveHarm.unreached(source.target().name(), target.target().name(), took));
+    private String failure(Weight key, Duration took, Reply.Refusal refusal) throws Stopped {
+        boolean connected = !refusal.words().contains("connecting");
+        boolean packed = refusal.hasCode("IOERR") ? connected : refusal.words().contains("Target instance");
+        if (took.compareTo(check.timeout(key.size()).dividedBy(2)) > 0
+                || (packed && key.size().isLarge())) {
+            throw harm(new Weight(key.size(), key.risky() && packed), took, words(refusal));
         }
-        if (refusal.hasCode("IOERR") || (key.isLarge() && refusal.words().contains("Target instance"))) {
-            throw new Stopped(MoveHarm.blocked(key, source.target().name(), took, words(refusal)));
+        if (refusal.hasCode("IOERR")) {
+            throw new Stopped("moving keys of slot " + key.size().slot() + ": " + words(refusal));
         }
-        return key + " was not taken by " + target.target().name() + ": " + words(refusal);
+        return key.size() + " was not taken by " + target.target().name() + ": " + words(refusal);
+    }
+
+    /** A key that is surely small is not to blame. Then the target or the network has stalled. */
+    private Stopped harm(Weight key, Duration took, String outcome) {
+        return new Stopped(
+                key.risky()
+                        ? MoveHarm.blocked(key.size(), source.target().name(), took, outcome)
+                        : MoveHarm.waited(
+                                source.target().name(), target.target().name(), took, outcome));
     }
 
     private String words(Reply.Refusal refusal) {
@@ -198,14 +206,14 @@ final class KeySender {
                 : ServerWords.redact(refusal.words(), SecretText.of(login.secret()));
     }
 
-    private Reply migrate(List<SlotKey> some, KeySize first, boolean replace) throws NoAnswer, Stopped {
-        Duration timeout = check.timeout(first);
+    private Reply migrate(List<SlotKey> some, Weight first, boolean replace) throws NoAnswer, Stopped {
+        Duration timeout = check.timeout(first.size());
         List<String> command = new ArrayList<>(List.of(
                 "MIGRATE",
                 target.target().ip(),
                 Integer.toString(target.target().port()),
                 "",
-                Integer.toString(first.database()),
+                Integer.toString(first.size().database()),
                 Long.toString((some.size() == 1 ? timeout : BATCH_TIMEOUT).toMillis())));
         if (replace) {
             command.add("REPLACE");
@@ -216,13 +224,13 @@ final class KeySender {
         Duration limit = timeout.multipliedBy(3).dividedBy(2).plus(ANSWER);
         long start = System.nanoTime();
         try {
-            return keys.ask(first.database(), List.of(command), limit).getFirst();
+            return keys.ask(first.size().database(), List.of(command), limit).getFirst();
         } catch (NoAnswer e) {
             Duration took = Duration.ofNanos(System.nanoTime() - start);
-            if (some.size() > 1 || !(first.isLarge() || check.isHarmful(took))) {
-                throw e;
+            if (first.size().isLarge() || check.isHarmful(took)) {
+                throw harm(first, took, e.sentence());
             }
-            throw new Stopped(MoveHarm.blocked(first, source.target().name(), took, e.sentence()));
+            throw e;
         }
     }
 }

@@ -30,10 +30,12 @@ final class SlotKeys {
     private static final int WEIGHED_AT_A_TIME = 1000;
 
     /** The size of a collection is estimated from this many elements. It is exact for smaller ones. */
-    private static final String SAMPLES = "1000";
+    private static final int SAMPLES = 1000;
 
-    /** A smaller key is not worth two more round trips to count its elements. */
-    private static final long WORTH_COUNTING = 256 << 10;
+    /** A smaller collection has fewer elements than are sampled, so they are not worth a round trip. */
+    private static final long WORTH_COUNTING = 16 << 10;
+
+    private static final long MOST_REMEMBERED = 4 << 20;
 
     /** What an element takes up if it is not counted, as in the types of modules. */
     private static final long ELEMENT_BYTES = 64;
@@ -41,7 +43,7 @@ final class SlotKeys {
     private static final Map<String, String> COUNTERS = Map.of("hash", "HLEN", "set", "SCARD", "zset", "ZCARD");
 
     /** Types that travel in blocks, so that only their bytes cost time. */
-    private static final Set<String> BLOCKS = Set.of("string", "list", "stream");
+    private static final Set<String> BLOCKS = Set.of("string", "list", "stream", "none");
 
     private final ActionExecutor executor;
     private final Connections connections;
@@ -49,7 +51,7 @@ final class SlotKeys {
     private final Seen server;
 
     /** What is known of the keys that were weighed last. Older ones are forgotten, because names may be long. */
-    private final Map<SlotKey, KeySize> sizes = new HashMap<>();
+    private final Map<SlotKey, Weight> weights = new HashMap<>();
 
     private long rememberedBytes;
 
@@ -59,6 +61,13 @@ final class SlotKeys {
      * @param name one character for each byte
      */
     record SlotKey(int slot, int database, String name) {}
+
+    /**
+     * What a server tells of a key.
+     *
+     * @param risky whether the key is large, or may be much larger than it seems
+     */
+    record Weight(KeySize size, boolean risky) {}
 
     SlotKeys(ActionExecutor executor, Connections connections, Duration limit, Seen server) {
         this.executor = executor;
@@ -131,55 +140,49 @@ final class SlotKeys {
         }
     }
 
-    /** Returns the size of each key, in the same order. A key that is gone has none. */
-    List<KeySize> weigh(List<SlotKey> keys) throws NoAnswer, Stopped {
-        if (rememberedBytes > 4 << 20) {
-            sizes.clear();
+    /** Returns the weight of each of these keys of one database, in the same order. A key that is gone has no bytes. */
+    List<Weight> weigh(List<SlotKey> keys) throws NoAnswer, Stopped {
+        if (rememberedBytes > MOST_REMEMBERED) {
+            weights.clear();
             rememberedBytes = 0;
         }
         List<SlotKey> unknown =
-                keys.stream().filter(key -> !sizes.containsKey(key)).toList();
+                keys.stream().filter(key -> !weights.containsKey(key)).toList();
         for (int from = 0; from < unknown.size(); from += WEIGHED_AT_A_TIME) {
             List<SlotKey> some = unknown.subList(from, Math.min(unknown.size(), from + WEIGHED_AT_A_TIME));
-            List<Reply> replies = ask(
-                    some.getFirst().database(),
-                    some.stream()
-                            .map(key -> List.of("MEMORY", "USAGE", key.name(), "SAMPLES", SAMPLES))
-                            .toList(),
-                    limit);
+            List<List<String>> questions = new ArrayList<>();
+            for (SlotKey key : some) {
+                questions.add(List.of("MEMORY", "USAGE", key.name(), "SAMPLES", Integer.toString(SAMPLES)));
+                questions.add(List.of("TYPE", key.name()));
+            }
+            List<Reply> replies = ask(some.getFirst().database(), questions, limit);
             for (int i = 0; i < some.size(); i++) {
-                SlotKey key = some.get(i);
-                long bytes = isGone(replies.get(i)) ? 0 : SlotMove.number(replies.get(i));
-                sizes.put(
-                        key,
-                        new KeySize(
-                                key.slot(),
-                                key.database(),
-                                KeySize.printable(key.name()),
-                                bytes,
-                                elements(key, bytes)));
-                rememberedBytes += key.name().length() + ELEMENT_BYTES;
+                weights.put(some.get(i), weight(some.get(i), replies.get(2 * i), replies.get(2 * i + 1)));
+                rememberedBytes += some.get(i).name().length() + ELEMENT_BYTES;
             }
         }
-        return keys.stream().map(sizes::get).toList();
+        return keys.stream().map(weights::get).toList();
     }
 
-    private long elements(SlotKey key, long bytes) throws NoAnswer, Stopped {
-        if (bytes < WORTH_COUNTING) {
-            return bytes / ELEMENT_BYTES;
-        }
-        Reply type =
-                ask(key.database(), List.of(List.of("TYPE", key.name())), limit).getFirst();
-        if (isGone(type) || BLOCKS.contains(SlotMove.text(type))) {
-            return 0;
-        }
-        String counter = COUNTERS.get(SlotMove.text(type));
+    private Weight weight(SlotKey key, Reply usage, Reply typeReply) throws NoAnswer, Stopped {
+        long bytes = isGone(usage) ? 0 : SlotMove.number(usage);
+        String type = isGone(typeReply) ? "none" : SlotMove.text(typeReply);
+        String counter = COUNTERS.get(type);
+        long elements = BLOCKS.contains(type) ? 0 : bytes / ELEMENT_BYTES;
+        boolean guessed;
         if (counter == null) {
-            return bytes / ELEMENT_BYTES;
+            // A module need not tell the size of its values. Then little more than the name is counted.
+            guessed = !BLOCKS.contains(type) && bytes < 2L * key.name().length() + 2 * ELEMENT_BYTES;
+        } else {
+            if (bytes >= WORTH_COUNTING) {
+                Reply count = ask(key.database(), List.of(List.of(counter, key.name())), limit)
+                        .getFirst();
+                elements = isGone(count) ? 0 : SlotMove.number(count);
+            }
+            guessed = elements > SAMPLES;
         }
-        Reply count = ask(key.database(), List.of(List.of(counter, key.name())), limit)
-                .getFirst();
-        return isGone(count) ? 0 : SlotMove.number(count);
+        KeySize size = new KeySize(key.slot(), key.database(), KeySize.printable(key.name()), bytes, elements);
+        return new Weight(size, guessed || size.isLarge());
     }
 
     /** A server redirects a question about a key that it no longer has, if the slot is open or has left. */

@@ -172,10 +172,10 @@ final class SlotMove {
         SlotSet movable = slots;
         for (int database : ends.databases(source)) {
             for (int slot : onSource.counts(database, numbers(slots)).keySet()) {
-                List<KeySize> sizes = onSource.weigh(onSource.list(slot, database, WEIGHED_AHEAD));
+                List<SlotKeys.Weight> weights = onSource.weigh(onSource.list(slot, database, WEIGHED_AHEAD));
                 Optional<String> refusal = check.lackOf(database)
-                        .or(() -> sizes.stream()
-                                .flatMap(size -> check.refusal(size).stream())
+                        .or(() -> weights.stream()
+                                .flatMap(weight -> check.refusal(weight.size()).stream())
                                 .findFirst());
                 if (refusal.isPresent()) {
                     held = held.or(() -> refusal);

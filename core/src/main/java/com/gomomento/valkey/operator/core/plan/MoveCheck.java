@@ -157,8 +157,7 @@ public final class MoveCheck {
                 + (limits.cpuMillis() < 1000 ? ", or raise resources.cpu" : "")
                 + (pause.compareTo(LONGEST_PAUSE) <= 0
                         ? ", or accept the pause with cluster-node-timeout " + timeout
-                        : "")
-                + ", or run Valkey 9 without modules");
+                        : ""));
     }
 
     private Optional<String> tooLong(KeySize key) {

@@ -18,7 +18,7 @@ public final class MoveHarm {
 
     private static final Pattern KEY = Pattern.compile(
             "key\\s\"([^\"]*)\"\\s\\((\\d{1,9})\\s([KM])iB,\\sslot\\s(\\d{1,5}),\\sdatabase\\s(\\d{1,9})\\)\\sblocked\\s");
-    private static final Pattern UNREACHED = Pattern.compile("connecting\\sto\\s\\S+\\sblocked\\s");
+    private static final Pattern WAITED = Pattern.compile("waiting\\sfor\\s\\S+\\sblocked\\s");
     private static final Pattern MISSING = Pattern.compile("\\d+\\sof\\s\\d+\\skeys\\sthat\\sleft\\s");
 
     private MoveHarm() {}
@@ -28,10 +28,9 @@ public final class MoveHarm {
         return key + " blocked " + source + " for " + seconds(pause) + ": " + outcome;
     }
 
-    /** Says that the source was blocked because it could not connect to the target. */
-    public static String unreached(NodeName source, NodeName target, Duration pause) {
-        return "connecting to " + target + " blocked " + source + " for " + seconds(pause)
-                + "; allow connections between the pods on the client port";
+    /** Says that the source was blocked through no fault of a key, and how that ended. */
+    public static String waited(NodeName source, NodeName target, Duration pause, String outcome) {
+        return "waiting for " + target + " blocked " + source + " for " + seconds(pause) + ": " + outcome;
     }
 
     /** Says that the target has fewer keys than it was sent, although no client, expiry or eviction has removed them. */
@@ -43,7 +42,7 @@ public final class MoveHarm {
     public static boolean isHarm(String reason) {
         return isLoss(reason)
                 || key(reason).isPresent()
-                || UNREACHED.matcher(reason).lookingAt();
+                || WAITED.matcher(reason).lookingAt();
     }
 
     /** True if {@link #missing} has made the reason. */

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 class HarmfulMovesTest {
 
     private static final KeySize LARGE = new KeySize(9000, 0, "large", 50 << 20, 0);
-    private static final KeySize SMALL = new KeySize(9000, 0, "small", 1024, 0);
 
     private final Scene scene = Scene.active(2, 1);
     private final SceneNode source = scene.node(1, 0);
@@ -80,22 +79,12 @@ class HarmfulMovesTest {
     }
 
     @Test
-    void aSmallKeyIsHeldAfterTheThirdTime() {
-        blocks(SMALL);
-        assertThat(heldAfter(10)).isEmpty();
-        blocks(SMALL);
-        assertThat(heldAfter(10)).isEmpty();
-        blocks(SMALL);
-        assertThat(heldAfter(10)).contains(SMALL);
-    }
-
-    @Test
     void eachHarmDoublesThePause() {
         for (int pause = 1; pause <= 512; pause *= 2) {
-            fails(MoveHarm.unreached(source.name, target.name, Duration.ofSeconds(3)));
+            fails(MoveHarm.waited(source.name, target.name, Duration.ofSeconds(3), "IOERR"));
             Plan waiting = after(pause + 1);
             assertThat(actions(waiting, MoveSlots.class)).isEmpty();
-            assertThat(waiting.status().message()).contains("no keys leave " + source.name, "allow connections");
+            assertThat(waiting.status().message()).contains("no keys leave " + source.name, "for 3.0 s: IOERR");
             assertThat(heldAfter(1)).isEmpty();
         }
     }
@@ -113,7 +102,7 @@ class HarmfulMovesTest {
 
     @Test
     void aSpoiledNoteHoldsNothing() {
-        annotate(source, Map.of(MoveHarm.ANNOTATION, "at=1,count=0,held=true,cpu=0,memory=0,timeout=0: x"));
+        annotate(source, Map.of(MoveHarm.ANNOTATION, "at=1,count=0,cpu=0,memory=0,timeout=0: x"));
         assertThat(heldAfter(0)).isEmpty();
     }
 }

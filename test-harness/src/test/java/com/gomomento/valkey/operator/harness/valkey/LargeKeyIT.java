@@ -14,12 +14,15 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.Peer;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A key that would block its server for too long is named and not sent. All other slots move. */
@@ -151,6 +154,21 @@ class LargeKeyIT extends RealServers {
             assertThat(runThrough(proxy)).isInstanceOf(ActionResult.Applied.class);
         }
         assertThat(target().call("HLEN", KEY)).isEqualTo("300000");
+    }
+
+    /** A module need not tell how large a value is. A short string is surely not the reason why a target stalls. */
+    @ParameterizedTest
+    @CsvSource({"COUNTER.ADD, true", "SET, false"})
+    void aKeyIsBlamedOnlyIfItMayBeLarge(String write, boolean blamed, @TempDir Path folder) throws Exception {
+        servers.with(CounterModule.directive(folder, 1));
+        form(Release.V9_1);
+        source().call("DEL", "{b}small");
+        source().call(write, KEY, "1");
+        try (SlowProxy proxy = new SlowProxy(target(), servers.freeAddress(1), "RESTORE-ASKING", SlowProxy.NEVER)) {
+            String reason = ((ActionResult.Unknown) runThrough(proxy)).reason();
+            assertThat(MoveHarm.isHarm(reason)).as(reason).isTrue();
+            assertThat(MoveHarm.key(reason).isPresent()).as(reason).isEqualTo(blamed);
+        }
     }
 
     /** The estimate can be wrong. Then the planner must be able to tell the next call which key it was. */

@@ -12,13 +12,12 @@ import java.util.regex.Pattern;
  *
  * @param retryAt when the failed action was due again, in whole milliseconds. It tells one failure from the next.
  * @param count how many such failures came soon after one another, 1 or more
- * @param held whether the key that the sentence names is not sent again
  * @param limits what the pods had then
  * @param sentence what happened
  */
-record HarmNote(Instant retryAt, int count, boolean held, MoveLimits limits, String sentence) {
+record HarmNote(Instant retryAt, int count, MoveLimits limits, String sentence) {
 
-    private static final Pattern FORM = Pattern.compile("at=(\\d{1,15}),count=([1-9]\\d{0,8}),held=(true|false),"
+    private static final Pattern FORM = Pattern.compile("at=(\\d{1,15}),count=([1-9]\\d{0,8}),"
             + "cpu=([1-9]\\d{0,17}),memory=(\\d{1,18}),timeout=(\\d{1,18}):\\s(.+)");
 
     /** Reads an annotation. Empty if somebody has spoiled it. */
@@ -28,18 +27,17 @@ record HarmNote(Instant retryAt, int count, boolean held, MoveLimits limits, Str
                 ? Optional.of(new HarmNote(
                         Instant.ofEpochMilli(Long.parseLong(note.group(1))),
                         Integer.parseInt(note.group(2)),
-                        Boolean.parseBoolean(note.group(3)),
                         MoveLimits.NONE
-                                .withCpu(Long.parseLong(note.group(4)))
-                                .withMemory(Long.parseLong(note.group(5)))
-                                .withNodeTimeout(Duration.ofMillis(Long.parseLong(note.group(6)))),
-                        note.group(7)))
+                                .withCpu(Long.parseLong(note.group(3)))
+                                .withMemory(Long.parseLong(note.group(4)))
+                                .withNodeTimeout(Duration.ofMillis(Long.parseLong(note.group(5)))),
+                        note.group(6)))
                 : Optional.empty();
     }
 
     String text() {
-        return "at=" + retryAt.toEpochMilli() + ",count=" + count + ",held=" + held + ",cpu=" + limits.cpuMillis()
-                + ",memory=" + limits.memoryBytes() + ",timeout=" + timeout(limits) + ": " + sentence;
+        return "at=" + retryAt.toEpochMilli() + ",count=" + count + ",cpu=" + limits.cpuMillis() + ",memory="
+                + limits.memoryBytes() + ",timeout=" + timeout(limits) + ": " + sentence;
     }
 
     /** True unless the pods have got more CPU, memory or time since. Then another try is not the same step. */

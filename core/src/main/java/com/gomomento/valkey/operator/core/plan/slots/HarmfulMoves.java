@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.slots;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.MoveHarm;
@@ -31,8 +30,7 @@ import java.util.stream.Stream;
  * shard, because it may have caused a failover, and because the operator may be restarted.
  *
  * <ul>
- *   <li>A large key that has blocked its server is not sent again, nor is any key of about its size.
- *   <li>A small key may have met a target that stalled. It is not sent again after the third time.
+ *   <li>A key that has blocked its server is not sent again. If it is large, no key of about its size is sent.
  *   <li>Each further harm doubles the pause before the next move from that shard.
  *   <li>If keys were missing on the target, no further slot leaves that shard.
  * </ul>
@@ -82,7 +80,6 @@ final class HarmfulMoves {
                 slots,
                 MoveSlots.Method.KEY_BY_KEY,
                 inForce(source, situation)
-                        .filter(HarmNote::held)
                         .flatMap(note -> MoveHarm.key(note.sentence()))
                         .map(limits::withHarmful)
                         .orElse(limits));
@@ -147,16 +144,11 @@ final class HarmfulMoves {
         if (noted.filter(note -> !note.retryAt().isBefore(at)).isPresent()) {
             return Optional.empty();
         }
-        Optional<HarmNote> recent =
-                noted.filter(note -> note.retryAt().plus(RECENT).isAfter(at));
-        int count = 1 + recent.map(HarmNote::count).orElse(0);
-        Optional<KeySize> before = recent.flatMap(note -> MoveHarm.key(note.sentence()));
-        boolean held = MoveHarm.key(refusal.reason())
-                .filter(key -> key.isLarge()
-                        || (count >= FailedMoves.NO_ACCIDENT
-                                && before.filter(key::isSameKey).isPresent()))
-                .isPresent();
-        return Optional.of(new HarmNote(at, count, held, limits(situation), refusal.reason()));
+        int count = 1
+                + noted.filter(note -> note.retryAt().plus(RECENT).isAfter(at))
+                        .map(HarmNote::count)
+                        .orElse(0);
+        return Optional.of(new HarmNote(at, count, limits(situation), refusal.reason()));
     }
 
     /**

@@ -123,13 +123,12 @@ final class SlotKeys {
     /** Returns up to {@code most} keys of a slot; fewer if their names are too long for one answer. */
     List<SlotKey> list(int slot, int database, int most) throws NoAnswer, Stopped {
         List<String> question = List.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most));
-        long start = System.nanoTime();
         try {
             return SlotMove.texts(ask(database, List.of(question), limit).getFirst()).stream()
                     .map(name -> new SlotKey(slot, database, name))
                     .toList();
         } catch (NoAnswer e) {
-            if (System.nanoTime() - start >= limit.toNanos()) {
+            if (e.oversized().isEmpty()) {
                 throw e;
             }
             if (most > 1) {

@@ -121,9 +121,14 @@ public final class MoveCheck {
         return shorter(LONGEST_PAUSE, timeout.dividedBy(100).multipliedBy(SAFE_PERCENT));
     }
 
-    /** Returns the time-out for the {@code MIGRATE} of this key alone. */
+    /**
+     * Returns the time-out for the {@code MIGRATE} of this key alone. A large key gets more than it should need, because a
+     * time-out wastes the pause.
+     */
     public Duration timeout(KeySize key) {
-        return key.isLarge() ? safePause() : shorter(safePause(), PATIENCE.plus(pause(key)));
+        return key.isLarge()
+                ? safePause().multipliedBy(5).dividedBy(4)
+                : shorter(safePause(), PATIENCE.plus(pause(key)));
     }
 
     /** True if a pause came so close to {@code cluster-node-timeout} that the like must not happen again. */

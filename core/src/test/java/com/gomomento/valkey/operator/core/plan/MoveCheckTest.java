@@ -39,7 +39,7 @@ class MoveCheckTest {
                         + " both nodes for about 11.0 s, and only 3.0 s are safe from a failover; delete or split the"
                         + " key, or raise resources.cpu, or accept the pause with cluster-node-timeout 19000");
         assertThat(check(19, QUARTER).refusal(HASH)).isEmpty();
-        assertThat(check(19, QUARTER).timeout(HASH)).isEqualTo(Duration.ofMillis(11_400));
+        assertThat(check(19, QUARTER).timeout(HASH)).isEqualTo(Duration.ofMillis(14_250));
         assertThat(check(5, MoveLimits.NONE).refusal(HASH)).isEmpty();
     }
 

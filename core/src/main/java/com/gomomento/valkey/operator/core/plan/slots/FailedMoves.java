@@ -3,8 +3,10 @@ package com.gomomento.valkey.operator.core.plan.slots;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -33,9 +35,6 @@ public final class FailedMoves {
 
     /** The longest pause between two tries that are the same. */
     private static final Duration MAX_DELAY_OF_SAME = Duration.ofMinutes(30);
-
-    /** A server may be set to list no more moves than this. From then on, a further failure does not raise their count. */
-    private static final int SHORTEST_LOG = 10;
 
     /** This many failures in a row don't pass by themselves. */
     static final int NO_ACCIDENT = 3;
@@ -113,8 +112,13 @@ public final class FailedMoves {
         return slots == 0 ? most : slots;
     }
 
-    /** Returns how often moves between each pair of nodes have failed in a row, and since when it is so many. */
+    /** Like {@link #remember(Situation, List)}, for a step that moves nothing. */
     public static SortedMap<String, Ledger.Setback> remember(Situation situation) {
+        return remember(situation, List.of());
+    }
+
+    /** Returns how often moves between each pair of nodes have failed in a row, and since when it is so many. */
+    public static SortedMap<String, Ledger.Setback> remember(Situation situation, List<Action> planned) {
         SortedMap<String, Ledger.Setback> setbacks = new TreeMap<>();
         for (Member source : situation.live()) {
             if (source.answer().orElseThrow().migrations().isEmpty()) {
@@ -123,17 +127,22 @@ public final class FailedMoves {
             migrations(source).map(SlotMigration::target).distinct().forEach(target -> {
                 int count = inARow(source, target);
                 if (count > 0) {
-                    Instant noticed = noticed(source, target, count, situation);
-                    // This step tries again, and the next one may not see that it did. So the next pause begins now.
-                    boolean again = count >= SHORTEST_LOG
-                            && !situation.cluster().moving().contains(source.liveId())
-                            && !situation.cluster().moving().contains(target)
-                            && !noticed.plus(pause(count)).isAfter(situation.now());
-                    setbacks.put(key(source, target), new Ledger.Setback(count, again ? situation.now() : noticed));
+                    // A server lists only its latest moves, so a further failure may not raise their count.
+                    Instant noticed = triesAgain(source, target, planned)
+                            ? situation.now()
+                            : noticed(source, target, count, situation);
+                    setbacks.put(key(source, target), new Ledger.Setback(count, noticed));
                 }
             });
         }
         return setbacks;
+    }
+
+    private static boolean triesAgain(Member source, NodeId target, List<Action> planned) {
+        return planned.stream()
+                .anyMatch(action -> action instanceof ValkeyAction.MoveSlots move
+                        && move.node().equals(source.name())
+                        && move.target().nodeId().equals(target));
     }
 
     private static Instant noticed(Member source, NodeId target, int count, Situation situation) {

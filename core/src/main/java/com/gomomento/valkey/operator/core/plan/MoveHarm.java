@@ -64,6 +64,6 @@ public final class MoveHarm {
     }
 
     static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+        return String.format(Locale.ROOT, "%.1f", time.toMillis() / 1000.0) + " s";
     }
 }

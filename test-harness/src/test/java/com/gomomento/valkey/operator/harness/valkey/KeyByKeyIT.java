@@ -327,16 +327,16 @@ class KeyByKeyIT extends RealServers {
     void aCallIsBoundedHoweverManyKeysThereAre() {
         Dataset data = Dataset.inFirstShare(source(), 2, 1).getFirst();
         // In parts, because a busy machine may need longer for all of them than a client waits.
-        for (int first = 1; first < 400_000; first += 50_000) {
-            source().call(
-                            "EVAL",
-                            "for i = tonumber(ARGV[1]), ARGV[1] + 49999 do redis.call('SET', KEYS[1] .. i, i) end return 1",
-                            "1",
-                            data.key(""),
-                            Integer.toString(first));
+        // A long script also makes the peers hold the source failed, and then it refuses the next part.
+        for (int first = 1; first < 400_000; first += 10_000) {
+            String script =
+                    "for i = tonumber(ARGV[1]), ARGV[1] + 9999 do redis.call('SET', KEYS[1] .. i, i) end return 1";
+            assertThat(source().call("EVAL", script, "1", data.key(""), Integer.toString(first)))
+                    .isEqualTo("1");
         }
         // While a script runs, the source answers nobody, its peers included.
         cluster.awaitFormed(2);
+        assertThat(data.count(source())).isEqualTo(400_000);
         MoveSlots move = moving(SlotSet.of(data.slot(source())));
         long calls = IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> cluster.run(move))

@@ -98,7 +98,7 @@ final class NextLedger {
     }
 
     private static SortedMap<String, Ledger.Setback> setbacks(Situation situation, Draft draft) {
-        SortedMap<String, Ledger.Setback> setbacks = FailedMoves.remember(situation);
+        SortedMap<String, Ledger.Setback> setbacks = FailedMoves.remember(situation, draft.actions());
         setbacks.putAll(FailedHandovers.remember(situation));
         setbacks.putAll(ResizeTries.remember(situation));
         setbacks.putAll(SlowSyncs.remember(situation));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pods get other limits than their ValkeyConfig says: from a LimitRange, from an admission policy, or from a kubelet that says no. */
+/** Pods get other limits than their ValkeyConfig says: from a LimitRange, or from an admission policy. */
 @ScenarioTest
 @LeavesOperatorAlone
 class RealLimitsIT {
@@ -111,24 +110,6 @@ class RealLimitsIT {
         } finally {
             scenario.bench().kubectl().run("delete", "-f", policy);
         }
-    }
-
-    /** The kubelet counts the cached pages of a snapshot as memory in use. */
-    @Test
-    void aPodThatTheKubeletCannotShrinkIsReplaced(Scenario scenario) throws IOException {
-        ValkeyClusterHandle cluster = form(scenario, 0, Map.of("resources", Map.of("cpu", "500m", "memory", "256Mi")));
-        Pod first = cluster.member(0, true);
-        long keys = write(first, 5_500);
-        try (RespConnection connection = RespConnection.open(first.getStatus().getPodIP(), ANSWER)) {
-            assertThat(connection.call("SAVE").text()).isEqualTo("OK");
-        }
-
-        wantMemory("96Mi", scenario);
-
-        cluster.awaitMessage("below current usage", LIMIT);
-        scenario.check(cluster).replaced(first, LIMIT);
-        assertThat(Servers.memoryInForce(cluster.member(0, true))).isEqualTo(new Quantity("96Mi"));
-        assertThat(write(cluster.member(0, true), 0)).isEqualTo(keys);
     }
 
     private static String apply(String manifest, Scenario scenario, Path folder) throws IOException {

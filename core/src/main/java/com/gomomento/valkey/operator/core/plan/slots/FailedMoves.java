@@ -112,11 +112,6 @@ public final class FailedMoves {
         return slots == 0 ? most : slots;
     }
 
-    /** Like {@link #remember(Situation, List)}, for a step that moves nothing. */
-    public static SortedMap<String, Ledger.Setback> remember(Situation situation) {
-        return remember(situation, List.of());
-    }
-
     /** Returns how often moves between each pair of nodes have failed in a row, and since when it is so many. */
     public static SortedMap<String, Ledger.Setback> remember(Situation situation, List<Action> planned) {
         SortedMap<String, Ledger.Setback> setbacks = new TreeMap<>();

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
@@ -34,6 +35,11 @@ import java.util.regex.Pattern;
  * <p>Invariants: S20.
  */
 public final class SafeCopiesRule implements Rule {
+
+    /** Full syncs that keep failing wait from this long to {@link #LONGEST_PAUSE}. */
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
     private static final String WAIT = "repl-diskless-sync-delay";
 
@@ -103,7 +109,9 @@ public final class SafeCopiesRule implements Rule {
         if (!member.ownsSlots() || situation.shardOf(member).standing().size() == 1) {
             return OPEN;
         }
-        long pause = SlowSyncs.pause(member, situation).map(Duration::toSeconds).orElse(0L);
+        long pause = SlowSyncs.overruns(member, situation)
+                .map(times -> Backoff.after(times, FIRST_PAUSE, LONGEST_PAUSE).toSeconds())
+                .orElse(0L);
         if (CopyRoom.isLacking(member, situation)) {
             return pause > Long.parseLong(CLOSED) ? Long.toString(pause) : CLOSED;
         }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,9 +25,6 @@ public final class SlowSyncs {
     /** A replica that overflows its buffer is in sync for a moment after each try. */
     private static final Duration PROVEN = Duration.ofSeconds(30);
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
-
     private static final String BEHIND = "behind/";
     private static final String IN_SYNC = "in-sync/";
 
@@ -40,8 +36,8 @@ public final class SlowSyncs {
                 .filter(since -> !since.plus(patience(primary, situation)).isAfter(situation.now()));
     }
 
-    /** Returns how long a primary lets each full sync wait. There is no pause while a replica needs one that has not failed. */
-    public static Optional<Duration> pause(Member primary, Situation situation) {
+    /** Returns how many times the full syncs of a primary have used up their time. It is empty while a replica needs one that has not failed. */
+    public static Optional<Integer> overruns(Member primary, Situation situation) {
         List<Member> replicas = replicas(primary, situation).toList();
         if (replicas.stream()
                 .anyMatch(replica -> replica.live()
@@ -53,7 +49,7 @@ public final class SlowSyncs {
                 .flatMap(replica -> overdueSince(replica, primary, situation).stream())
                 .max(Comparator.naturalOrder())
                 .map(since -> Duration.between(since, situation.now()).dividedBy(patience(primary, situation)))
-                .map(times -> Backoff.after(Math.clamp(times, 1, Integer.MAX_VALUE), FIRST_PAUSE, LONGEST_PAUSE));
+                .map(times -> Math.clamp(times, 1, Integer.MAX_VALUE));
     }
 
     /** Returns since when each replica is not in sync, and since when it is again. */

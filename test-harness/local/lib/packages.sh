@@ -12,6 +12,7 @@ socat socat
 /bin/busybox busybox-static
 openssl openssl
 curl curl
+gcc gcc
 nft nftables
 python3 python3
 jq jq

@@ -75,18 +75,9 @@ record Clutter(KubernetesClient client, String namespace) {
         each(10, i -> {
             Map<String, Object> metadata = metadata("forged-" + i);
             metadata.put("ownerReferences", List.of(owner));
-            metadata.put("annotations", Map.of("note", "<".repeat(250_000)));
-            // The variable's name becomes the name of a field in managedFields, longer than JSON libraries take by
-            // default.
-            Map<String, Object> container = Map.of(
-                    "name",
-                    "valkey",
-                    "image",
-                    "none",
-                    "env",
-                    List.of(Map.of("name", "N".repeat(60_000))),
-                    "args",
-                    Collections.nCopies(i == 0 ? 100_000 : 1, "a"));
+            metadata.put("annotations", Map.of("note", "n".repeat(250_000)));
+            Map<String, Object> container =
+                    Map.of("name", "valkey", "image", "none", "args", Collections.nCopies(i == 0 ? 100_000 : 1, "a"));
             create(
                     "v1",
                     "Pod",

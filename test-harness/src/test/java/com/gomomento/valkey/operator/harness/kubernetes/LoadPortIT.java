@@ -69,12 +69,10 @@ class LoadPortIT extends SharedBed {
         long begin = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<ActionResult>> writes = IntStream.range(0, 1000)
-                    .mapToObj(i -> threads.submit(() -> port.load()
-                            .publish(
-                                    cluster.key(),
-                                    i % 11 == 10 ? cluster.name("0000a") : nodes.get(i % 11),
-                                    new Utilization(
-                                            i / 10.0, OptionalDouble.empty(), 1, 0, 0, 0, 0, 0, Instant.EPOCH))))
+                    .mapToObj(i -> threads.submit(() -> publish(
+                            cluster,
+                            i % 11 == 10 ? cluster.name("0000a") : nodes.get(i % 11),
+                            new Utilization(i / 10.0, OptionalDouble.empty(), 1, 0, 0, 0, 0, 0, Instant.EPOCH))))
                     .toList();
             double slower = (double) nanosOfCalls(cluster) / idle;
             assertThat(writes).as("other calls overtake the samples").anyMatch(write -> !write.isDone());
@@ -87,6 +85,17 @@ class LoadPortIT extends SharedBed {
         }
 
         assertThat(bed.wakes()).noneMatch(wake -> wake.contains("ValkeyNode"));
+    }
+
+    /** A sample waits only one round for its turn. Where a thousand take longer than that, the next rounds bring the rest. */
+    private ActionResult publish(TestCluster cluster, NodeName node, Utilization sample) {
+        ActionResult late =
+                new ActionResult.Rejected("not sent, because other samples are still waiting for the API server");
+        ActionResult result = late;
+        for (int round = 0; round < 4 && result.equals(late); round++) {
+            result = port.load().publish(cluster.key(), node, sample);
+        }
+        return result;
     }
 
     private static long nanosOfCalls(TestCluster cluster) {

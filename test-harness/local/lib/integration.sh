@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Integration tests (*IT). They wait most of the time, so three groups run beside each other:
+# Integration tests (*IT). They run in three groups. The last two wait most of the time, so they run beside each other:
 #
 #   servers       needs server processes and no Kubernetes
 #   scenarios     runs in instance NAME-test: first parts of the operator alone, then scenarios, several at a time
@@ -10,7 +10,7 @@
 
 # test_it [TEST]...: runs all groups, or only the named tests in one instance.
 test_it() {
-    local test name=$NAME status=0
+    local test name=$NAME status=0 results
     for test in "$@"; do
         [ "$(find "$ROOT/test-harness/src/test" -name "${test%%#*}.java")" ] ||
             die "test it: no test '$test'; they are the classes in test-harness/src/test"
@@ -26,11 +26,14 @@ test_it() {
         with_instance 3600 in_kubernetes test_named "$@"
         return
     fi
+    # These tests give servers a second to answer, which two Kubernetes on two cores don't leave them.
+    await_lanes || status=1
+    results=("${LANE_RESULTS[@]}")
     start_lane scenarios with_instance 3600 in_kubernetes test_executions parts scenarios
     use_instance "$name-faults"
     start_lane disturbances with_instance 3600 in_kubernetes test_executions disturbances
     await_lanes || status=1
-    printf '%s\n' "${LANE_RESULTS[@]}"
+    printf '%s\n' "${results[@]}" "${LANE_RESULTS[@]}"
     return "$status"
 }
 

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Thousands of worlds: here the optimising JIT earns its time. -->
-    <test.jvm.args>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+    <test.jvm.args>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>

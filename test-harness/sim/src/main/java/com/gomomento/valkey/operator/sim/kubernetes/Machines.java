@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The scheduler, the kubelets, and the controller that removes the pods of lost machines. They place pods, start and
@@ -30,6 +31,7 @@ public final class Machines {
     private final TreeSet<String> leftBehind = new TreeSet<>();
     private final TreeSet<String> deletedUnseen = new TreeSet<>();
     private final SortedMap<String, Container> running = new TreeMap<>();
+    private Predicate<String> hidden = _ -> false;
     private int machines;
     private int podsPerMachine = 1_000;
     private int troubledImages;
@@ -78,7 +80,16 @@ public final class Machines {
 
     /** True if the container of the pod runs on a machine that is cut off from everything. */
     public boolean isIsolated(String podUid) {
-        return container(podUid).filter(on -> isolated.contains(on.machine())).isPresent();
+        return container(podUid).filter(on -> isCutOff(on.machine())).isPresent();
+    }
+
+    /** Says which machines a partition hides from an operator. If the kubelet of one is cut off too, it is cut off from everything. */
+    public void hide(Predicate<String> machine) {
+        hidden = machine;
+    }
+
+    private boolean isCutOff(String machine) {
+        return isolated.contains(machine) || (silent.contains(machine) && hidden.test(machine));
     }
 
     /** Returns the names of the machines that are up. */
@@ -267,7 +278,7 @@ public final class Machines {
                     .filter(container -> silent.contains(container.machine()))
                     .ifPresent(container -> {
                         leftBehind.add(container.podUid());
-                        if (isolated.contains(container.machine())) {
+                        if (isCutOff(container.machine())) {
                             deletedUnseen.add(container.podUid());
                         }
                     });

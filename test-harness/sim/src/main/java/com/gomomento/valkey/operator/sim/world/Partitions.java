@@ -49,11 +49,14 @@ final class Partitions {
                 new Partition(inside, dice.pick(List.of(Effect.RESET, Effect.RESET, Effect.DROP, Effect.STALL)));
         world.trace().tell("fault", "PARTITION " + line.effect() + " around " + machine);
         world.network().divide(line);
+        Set<Boolean> sides = new HashSet<>();
         for (OperatorHost operator : world.operators()) {
             boolean within = dice.chance(600);
+            sides.add(within);
             world.trace().tell("fault", "an operator is " + (within ? "on " : "not on ") + machine);
             operator.commandWeather().divide(line, within);
         }
+        world.machines().hide(other -> sides.contains(!other.equals(machine)));
         if (line.effect() == Effect.RESET) {
             world.network().running().forEach(server -> world.network().ports().hangUp(server.ip()));
         }
@@ -64,6 +67,7 @@ final class Partitions {
         if (world.network().partition().filter(line::equals).isPresent()) {
             world.trace().tell("fault", "the partition is over");
             world.network().unite();
+            world.machines().hide(_ -> false);
             world.operators().forEach(operator -> operator.commandWeather().unite());
         }
     }

@@ -7,9 +7,9 @@ WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl operator-app -am package -Dmaven.test.skip=true -DskipUnitTests -Dspotless.check.skip=true
 RUN mkdir -p /layers/runtime/opt \
-    && jlink --add-modules "$(paste -sd, test-harness/local/image/operator/modules)" --no-header-files --no-man-pages \
+    && jlink --add-modules "$(paste -sd, deploy/image/modules)" --no-header-files --no-man-pages \
         --output /layers/runtime/opt/java \
-    && test-harness/local/image/operator/layers.sh /src /layers 1796083200 \
+    && deploy/image/layers.sh /src /layers 1796083200 \
     && cd /layers/operator/opt/valkey-operator \
     && { cat jvm.args && echo -XX:AOTCache=/opt/valkey-operator/operator.aot && cat main.args; } > java.args
 

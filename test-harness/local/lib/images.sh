@@ -20,7 +20,7 @@ image_folder() {
     local name=$1
     shift
     {
-        cat "$LOCAL/image/mkimage.py"
+        cat "$ROOT/deploy/image/mkimage.py"
         declare -f "${IMAGE_RECIPES[@]}"
         printf '%s\n' "$@"
     } | sha256sum | awk -v prefix="$CACHE/images/$name-" '{ print prefix substr($1, 1, 16) }'
@@ -36,7 +36,7 @@ new_image_folder() {
 make_archive() {
     local folder=$1
     shift
-    python3 "$LOCAL/image/mkimage.py" --time "$IMAGE_TIME" --out "$folder/image.tar" "$@"
+    python3 "$ROOT/deploy/image/mkimage.py" --time "$IMAGE_TIME" --out "$folder/image.tar" "$@"
 }
 
 server_folder() {

@@ -16,7 +16,7 @@ operator_sources() {
             echo "$module/pom.xml"
             [ ! -d "$module/src/main" ] || find "$module/src/main" -type f
         done
-        find test-harness/local/image/operator -type f
+        find deploy/image -type f
     ) | LC_ALL=C sort
 }
 
@@ -58,11 +58,11 @@ make_operator_image() {
         die "the operator's sources were changed while they were compiled; try again"
     progress "making the runtime"
     base=$(image_folder base "$OPERATOR_BASE_SUITE" "${OPERATOR_BASE_PACKAGES[@]}")
-    runtime=$(image_folder runtime "$(cat "$JAVA_HOME/release" "$LOCAL/image/operator/modules")")
+    runtime=$(image_folder runtime "$(cat "$JAVA_HOME/release" "$ROOT/deploy/image/modules")")
     [ -d "$base" ] || make_base_layer "$base"
     [ -d "$runtime" ] || make_runtime_layer "$runtime"
     work=$(new_image_folder)
-    "$LOCAL/image/operator/layers.sh" "$ROOT" "$work" "$IMAGE_TIME"
+    "$ROOT/deploy/image/layers.sh" "$ROOT" "$work" "$IMAGE_TIME"
     progress "training run for the AOT cache"
     make_aot_cache "$work" "$base" "$runtime"
     progress "packing"
@@ -120,7 +120,7 @@ make_runtime_layer() {
     local work
     work=$(new_image_folder)
     mkdir -p "$work/opt"
-    "$JAVA_HOME/bin/jlink" --add-modules "$(paste -sd, "$LOCAL/image/operator/modules")" --no-header-files \
+    "$JAVA_HOME/bin/jlink" --add-modules "$(paste -sd, "$ROOT/deploy/image/modules")" --no-header-files \
         --no-man-pages --output "$work/opt/java" >"$CACHE/log/jlink.log" 2>&1 ||
         die "jlink failed: $(head -3 "$CACHE/log/jlink.log")"
     find "$work" -exec touch -h -d "@$IMAGE_TIME" {} +
@@ -133,7 +133,7 @@ make_aot_cache() {
     local work=$1 layer home=opt/valkey-operator
     mkdir "$work/root"
     for layer in "$2" "$3" "$work/libraries" "$work/operator"; do cp -al "$layer/." "$work/root/"; done
-    if unshare --mount --net "$LOCAL/image/operator/train.sh" "$work/root" >"$CACHE/log/aot.log" 2>&1; then
+    if unshare --mount --net "$ROOT/deploy/image/train.sh" "$work/root" >"$CACHE/log/aot.log" 2>&1; then
         cp "$work/root/$home/operator.aot" "$work/operator/$home/"
         echo "with an AOT cache" >"$work/note"
     else

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProcessTest {
 
     /** The JVM options of the operator's image. */
-    private static final Path OPERATORS_OPTIONS =
-            Path.of("..", "test-harness", "local", "image", "operator", "jvm.args");
+    private static final Path OPERATORS_OPTIONS = Path.of("..", "deploy", "image", "jvm.args");
 
     @TempDir
     private Path folder = Path.of(".");

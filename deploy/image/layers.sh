@@ -11,7 +11,7 @@ for jar in "$checkout"/operator-app/target/operator-app-*.jar "$checkout"/operat
     [[ ${jar##*/} != @(valkey-operator|operator-app)-* ]] || layer=operator
     cp "$jar" "$target/$layer/$home/lib/"
 done
-cp "$checkout/test-harness/local/image/operator/jvm.args" "$target/operator/$home/"
+cp "$checkout/deploy/image/jvm.args" "$target/operator/$home/"
 # The AOT cache is good for exactly this class path, so it is spelt out and sorted.
 {
     echo "-cp"

@@ -54,7 +54,7 @@ release_arm64() {
         openjdk-25-jre-headless
     mkdir -p "$work/base"/{proc,dev,tmp} "$work/root"
     chmod 1777 "$work/base/tmp"
-    "$LOCAL/image/operator/layers.sh" "$ROOT" "$work" "$IMAGE_TIME"
+    "$ROOT/deploy/image/layers.sh" "$ROOT" "$work" "$IMAGE_TIME"
     glide=$(basename "$work/libraries/$home"/lib/valkey-glide-* -linux-x86_64.jar)
     rm "$work/libraries/$home/lib/$glide"-*
     maven -q -N dependency:copy "-Dartifact=io.valkey:valkey-glide:${glide#valkey-glide-}:jar:linux-aarch_64" \

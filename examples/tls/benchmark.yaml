@@ -11,7 +11,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: benchmark
-          image: docker.io/valkey/valkey:9.1.2
+          image: docker.io/valkey/valkey:9.1.0
           command: [valkey-benchmark, -h, secure.default.svc.cluster.local, --cluster, --tls, --cacert, /tls/ca.crt]
           args: [-t, "set,get", -n, "10000", --csv]
           volumeMounts:

@@ -205,7 +205,7 @@ def send(pods, number):
             os.kill(pid, number)
 
 
-def apply_config(directive, cores=CORES, version="9.1.2"):
+def apply_config(directive, cores=CORES, version="9.1.0"):
     kubectl("apply", "-f", "-", stdin=f"""
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage

@@ -1,5 +1,6 @@
 #!/bin/bash
-# control-plane.sh NAME: etcd, the API server, the controller manager, the scheduler and the cluster's DNS.
+# control-plane.sh NAME: etcd, the API server, the controller manager, the scheduler, kube-proxy, the cluster's DNS and its
+# provisioner of volumes.
 # Runs inside the instance's network namespace, and ends once the API server is ready.
 set -euo pipefail
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -8,18 +9,15 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 # The kernel of a virtual machine may have no dummy device; a bridge without ports does the same.
 make_node_addresses() {
-    local i prefix=24
+    local i
     if [ "$IP_VERSION" = 6 ]; then
-        prefix=64
         echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad # or a new address can't be used for a second
         echo 1 >/proc/sys/net/ipv6/conf/all/forwarding
     fi
     ip link set lo up
     ip link show node0 >/dev/null 2>&1 || ip link add node0 type bridge
     ip link set node0 up
-    for i in "${!ALL_NODES[@]}"; do ip addr replace "$NODE_NETWORK$((i + 1))/$prefix" dev node0; done
-    # There is no kube-proxy: the one Service with an address of its own is an address of this machine.
-    ip addr replace "$SERVICE_ADDRESS" dev node0
+    for i in "${!ALL_NODES[@]}"; do ip addr replace "$NODE_NETWORK$((i + 1))/$NODE_PREFIX" dev node0; done
     ip "-$IP_VERSION" route replace default dev node0
     echo 1 >/proc/sys/net/ipv4/ip_forward
 }
@@ -62,11 +60,18 @@ start_controllers() {
         --leader-elect=false --bind-address=127.0.0.1 --cert-dir="$STATE/scheduler"
 }
 
-# Pods reach the API server at its Service's address; from outside the namespace the way in is a Unix socket.
-start_forwarders() {
-    local address=$SERVICE_ADDRESS
-    [ "$IP_VERSION" = 4 ] || address="[$address]"
-    daemon service-address socat "TCP$IP_VERSION-LISTEN:443,bind=$address,fork,reuseaddr" "TCP:127.0.0.1:$PORT"
+# All nodes share one network namespace, so one kube-proxy serves them. It must leave the machine's conntrack settings alone.
+start_proxy() {
+    local gates=()
+    kubernetes_is_at_least 31 || gates=(--feature-gates=NFTablesProxyMode=true)
+    daemon proxy "$BIN/kube-proxy" --kubeconfig="$ADMIN_KUBECONFIG" --proxy-mode=nftables "${gates[@]}" \
+        --hostname-override=node1 --bind-address="$DNS_ADDRESS" --cluster-cidr="$POD_NETWORK" \
+        --nodeport-addresses="$NODE_NETWORK"0/"$NODE_PREFIX" --oom-score-adj=0 --conntrack-max-per-core=0 \
+        --conntrack-tcp-timeout-established=0 --conntrack-tcp-timeout-close-wait=0
+}
+
+# From outside the namespace, the way to the API server is a Unix socket.
+start_forwarder() {
     daemon api-socket socat "UNIX-LISTEN:$STATE/api.sock,fork,unlink-early" "TCP:127.0.0.1:$PORT"
 }
 
@@ -94,5 +99,7 @@ write_audit_policy
 start_api_server
 wait_for 180 "the API server (its log: $STATE/log/apiserver.log)" api_is_ready
 start_controllers
-start_forwarders
+start_forwarder
+start_proxy
 start_dns
+daemon volumes "$LOCAL/volumes.sh" "$NAME"

@@ -38,34 +38,33 @@ shield_kernel_settings() {
 
 write_containerd_config() {
     cat >"$HOME_FOLDER/containerd.toml" <<EOF
-version = 3
+# containerd 1.7 knows no later version, and containerd 2 converts this one.
+version = 2
 # The NRI socket is one for the whole machine: a second containerd that starts at the same moment may die of it.
 disabled_plugins = ["io.containerd.nri.v1.nri"]
 
-[plugins."io.containerd.cri.v1.images".pinned_images]
-sandbox = "$PAUSE_IMAGE"
-
-[plugins."io.containerd.cri.v1.runtime"]
+[plugins."io.containerd.grpc.v1.cri"]
+sandbox_image = "$PAUSE_IMAGE"
 # Without CAP_SYS_RESOURCE runc dies with "can't get final child's PID from pipe".
 restrict_oom_score_adj = true
 # Else pods' network namespaces pile up as cni-* in the machine's list.
 netns_mounts_under_state_dir = true
 
-[plugins."io.containerd.cri.v1.runtime".cni]
-bin_dirs = ["/usr/lib/cni"]
+[plugins."io.containerd.grpc.v1.cri".cni]
+bin_dir = "/usr/lib/cni"
 conf_dir = "$HOME_FOLDER/net.d"
 
-[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
 runtime_type = "io.containerd.runc.v2"
 
-[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
 BinaryName = "/usr/sbin/runc"
 SystemdCgroup = false
 EOF
     mkdir -p "$HOME_FOLDER/net.d"
     cat >"$HOME_FOLDER/net.d/10-pods.conflist" <<EOF
 {"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true,
-  "ipMasq": false, "ipam": {"type": "host-local", "dataDir": "$STATE/addresses",
+  "ipMasq": false, "hairpinMode": true, "ipam": {"type": "host-local", "dataDir": "$STATE/addresses",
   "ranges": [[{"subnet": "$POD_NETWORK"}]], "routes": [{"dst": "$ANY_ADDRESS/0"}]}}]}
 EOF
 }
@@ -76,7 +75,7 @@ apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 cgroupDriver: cgroupfs
 cgroupRoot: /$ID/$NODE
-failCgroupV1: false
+$(if kubernetes_is_at_least 31; then echo "failCgroupV1: false"; fi)
 failSwapOn: false
 containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 # The network namespace is the boundary; only the API server is in it with us.

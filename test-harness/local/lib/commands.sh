@@ -8,7 +8,7 @@ need_running() {
 
 # prepare_parts WHAT: makes all that an instance needs, WHAT being "bare" or "operator", and sets ARCHIVES and
 # OPERATOR_ARCHIVE, so that what is edited in the checkout from now on makes no difference to this run. Images are made
-# beside the Kubernetes build, which takes minutes the first time.
+# while Kubernetes is fetched or built.
 prepare_parts() {
     local beside folder=""
     require_debian_root
@@ -22,39 +22,50 @@ prepare_parts() {
     beside=$!
     ensure_kubernetes
     wait "$beside" || exit 1 # it has said why
-    ensure_pause_image
-    mapfile -t ARCHIVES < <(server_archives)
-    ARCHIVES+=("$(pause_folder)/image.tar" "$(exporter_folder)/image.tar")
+    mapfile -t ARCHIVES < <(local_archives)
     OPERATOR_ARCHIVE=$folder/image.tar
     [ "$1" = bare ] || ARCHIVES+=("$OPERATOR_ARCHIVE")
 }
 
 # prepare_images FOLDER: FOLDER being the operator's, or empty for none.
 prepare_images() {
-    ensure_server_images
-    with_lock "$CACHE/images.lock" 600 make_exporter_image "$(exporter_folder)"
+    local beside
+    ensure_local_images &
+    beside=$!
     [ -z "$1" ] || ensure_operator_image "$1"
+    wait "$beside" || exit 1 # it has said why
 }
 
+# command_up [--bare | --monitoring] [--kubernetes VERSION]: without a version, an instance that runs keeps the one it has.
 command_up() {
-    case ${1:-} in
-        --bare)
-            prepare_parts bare
-            with_instance 900 start_kubernetes "${ARCHIVES[@]}"
-            ;;
-        "")
-            need_manifests
-            prepare_parts operator
-            with_instance 900 bring_up
-            ;;
-        --monitoring)
-            command_up ""
-            ensure_prometheus
-            build_monitor kube-state-metrics k8s.io/kube-state-metrics/v2
-            with_instance 900 start_monitoring
-            ;;
-        *) die "up: '$1' is not known; allowed is --bare or --monitoring" ;;
-    esac
+    local what=operator version
+    version=$(running_kubernetes)
+    while [ $# -gt 0 ]; do
+        case $1 in
+            --bare | --monitoring) what=${1#--} ;;
+            --kubernetes=?*) version=${1#*=} ;;
+            --kubernetes)
+                version=${2:-}
+                [ "$version" ] || die "up: --kubernetes needs a version, such as 1.30"
+                shift
+                ;;
+            *) die "up: '$1' is not known; allowed are --bare, --monitoring and --kubernetes VERSION" ;;
+        esac
+        shift
+    done
+    choose_kubernetes "$version"
+    if [ $what = bare ]; then
+        prepare_parts bare
+        with_instance 900 start_kubernetes "${ARCHIVES[@]}"
+        return
+    fi
+    prepare_parts operator
+    with_instance 900 bring_up
+    if [ $what = monitoring ]; then
+        ensure_prometheus
+        build_monitor kube-state-metrics k8s.io/kube-state-metrics/v2
+        with_instance 900 start_monitoring
+    fi
 }
 
 bring_up() {
@@ -191,7 +202,7 @@ command_valkey_cli() {
         awk '$2 == "True" { print $1; exit }')
     [ "$pod" ] ||
         die "valkey-cli: no pod of $namespace/$cluster is ready (./dev$(name_option) kubectl -n $namespace get pods)"
-    root=$(dirname "$(grep -m1 /valkey-9 "$STATE/run/images")")/root
+    root=$(dirname "$(grep /images/valkey- "$STATE/run/images" | sort | tail -1)")/root
     mapfile -t tls < <(tls_arguments "$namespace" "$cluster")
     run_inside "$root/usr/lib64/ld-linux-x86-64.so.2" --library-path "$root/usr/lib/x86_64-linux-gnu" \
         --argv0 valkey-cli "$root/usr/bin/valkey-cli" -c -h "$pod.$cluster.$namespace.svc.$DNS_DOMAIN" -p 6379 \

@@ -5,16 +5,6 @@ SAMPLE=$ROOT/deploy/samples/cluster-3x1.yaml
 OPERATOR_NAMESPACE=valkey-operator
 OPERATOR_DEPLOYMENT=deployment/valkey-operator
 
-# need_manifests: stops with a sentence where there is no operator to install yet.
-need_manifests() {
-    local path
-    for path in deploy/crds deploy/operator.yaml "${SAMPLE#"$ROOT"/}"; do
-        [ -e "$ROOT/$path" ] ||
-            die "$path is not there, so there is no operator to start;" \
-                "./dev$(name_option) up --bare starts Kubernetes alone"
-    done
-}
-
 install_crds() {
     step "Custom resources"
     kube_apply "$ROOT/deploy/crds"
@@ -59,7 +49,9 @@ sample_state() {
 install_sample() {
     local name state message start
     step "Sample cluster"
-    kube_apply "$SAMPLE"
+    sed "s/\"${SERVER_VERSIONS[0]}\"/\"$(default_server)\"/" "$SAMPLE" | kube_apply -
+    [ "$(default_server)" = "${SERVER_VERSIONS[0]}" ] ||
+        say "  The sample runs Valkey $(default_server) from Debian. Valkey ${SERVER_VERSIONS[0]} would need micromamba, mamba or conda."
     start=$(now_ms)
     while true; do
         read -r name state message < <(sample_state || true) || true

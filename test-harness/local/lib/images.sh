@@ -5,14 +5,11 @@
 
 IMAGE_TIME=1796083200 # of every file in every image: 2026-12-01, so that the same content gives the same image
 
-IMAGE_RECIPES=(make_archive make_server_image add_shell make_pause_image unpack_debian make_operator_image
+IMAGE_RECIPES=(make_archive make_local_image add_shell unpack_debian make_operator_image
     build_operator make_base_layer make_runtime_layer make_aot_cache)
 
-# What an image of the server needs of Debian.
-SERVER_PACKAGES=(valkey-server valkey-tools libc6 libssl3t64 libsystemd0 liblzf1 libjemalloc2 libatomic1 libgcc-s1
-    libstdc++6 libcap2 libzstd1 zlib1g)
-# Which Debian suite has which version.
-SERVER_IMAGES=("9.1.2 sid" "8.1.1 trixie")
+# The first is the samples' and comes from conda-forge. The second is Debian stable's, which everybody can have.
+SERVER_VERSIONS=(9.1.0 8.1.1)
 
 # image_folder NAME INPUT...: the folder for an image of that name, made of these words by the functions named in
 # IMAGE_RECIPES (bash prints a function without its comments, so only what they do counts).
@@ -39,56 +36,104 @@ make_archive() {
     python3 "$ROOT/deploy/image/mkimage.py" --time "$IMAGE_TIME" --out "$folder/image.tar" "$@"
 }
 
+# available_servers: the versions that this machine can have, one a line, the newest first.
+available_servers() {
+    if has_conda; then echo "${SERVER_VERSIONS[0]}"; fi
+    echo "${SERVER_VERSIONS[1]}"
+}
+
+default_server() {
+    available_servers | sed -n 1p
+}
+
+# server_folder VERSION
 server_folder() {
-    image_folder "valkey-$1" "$2" "${SERVER_PACKAGES[@]}"
+    image_folder "valkey-$1" "$(declare -f fill_server add_conda_server)"
 }
 
 pause_folder() {
-    image_folder pause "$BIN"
+    image_folder pause "$(declare -f fill_pause)"
 }
 
-# server_archives: the images of the supported server versions, one path a line.
-server_archives() {
-    local line version suite
-    for line in "${SERVER_IMAGES[@]}"; do
-        read -r version suite <<<"$line"
-        echo "$(server_folder "$version" "$suite")/image.tar"
-    done
+exporter_folder() {
+    image_folder exporter "$(declare -f fill_exporter)"
 }
 
-ensure_server_images() {
-    local line version suite folder made=()
+# local_archives: all images but the operator's, one path a line.
+local_archives() {
+    local version
+    for version in $(available_servers); do echo "$(server_folder "$version")/image.tar"; done
+    printf '%s/image.tar\n' "$(pause_folder)" "$(exporter_folder)"
+}
+
+ensure_local_images() {
+    local version
     step "Server images"
-    for line in "${SERVER_IMAGES[@]}"; do
-        read -r version suite <<<"$line"
-        folder=$(server_folder "$version" "$suite")
-        if [ -e "$folder/image.tar" ]; then
-            touch "$folder" # in use
-        else
-            progress "valkey $version from Debian $suite"
-            with_lock "$CACHE/images.lock" 600 make_server_image "$version" "$suite" "$folder"
-            made+=("$version")
-        fi
+    for version in $(available_servers); do
+        progress "valkey $version"
+        ensure_local_image "$(server_folder "$version")" fill_server "$version"
     done
-    step_done "valkey 9.1.2, 8.1.1: $([ ${#made[@]} -eq 0 ] && echo "made before" || echo "made ${made[*]}")"
+    ensure_local_image "$(pause_folder)" fill_pause
+    ensure_local_image "$(exporter_folder)" fill_exporter
+    step_done "valkey $(available_servers | paste -sd' ')"
 }
 
-make_server_image() {
-    local version=$1 suite=$2 folder=$3 work found
+# ensure_local_image FOLDER FILL ARGUMENT...: FILL is called with a new folder and the arguments, and makes the archive there.
+ensure_local_image() {
+    [ -e "$1/image.tar" ] || with_lock "$CACHE/images.lock" 600 make_local_image "$@"
+    touch "$1" # in use
+}
+
+make_local_image() {
+    local folder=$1 work
     [ ! -e "$folder/image.tar" ] || return 0
     work=$(new_image_folder)
-    unpack_debian "$suite" "$work/root" "${SERVER_PACKAGES[@]}"
-    found=$(in_root "$work/root" valkey-server --version | sed -n 's/.* v=\([0-9.]*\) .*/\1/p')
-    [ "$found" = "$version" ] ||
-        die "Debian $suite now has valkey-server ${found:-of no version}, not $version:" \
-            "set SERVER_IMAGES in $LOCAL/lib/images.sh, and deploy/samples, to it"
-    add_shell "$work/root"
-    mkdir -p "$work/root/tmp" "$work/root/data"
-    chmod 1777 "$work/root/tmp" "$work/root/data"
-    make_archive "$work" --name "docker.io/valkey/valkey:$version" --layer "$work/root"
+    "$2" "$work" "${@:3}"
     rm -rf "$folder"
     chmod 755 "$work"
     mv "$work" "$folder"
+}
+
+fill_server() {
+    local root=$1/root version=$2 found
+    if [ "$version" = "${SERVER_VERSIONS[0]}" ]; then
+        unpack_debian "$DEBIAN_STABLE" "$root" libc6
+        add_conda_server "$root" "$version"
+    else
+        unpack_debian "$DEBIAN_STABLE" "$root" valkey-server valkey-tools libc6 libssl3t64 libsystemd0 liblzf1 libjemalloc2 \
+            libatomic1 libgcc-s1 libstdc++6 libcap2 libzstd1 zlib1g
+    fi
+    rm -rf "$root/usr/lib/x86_64-linux-gnu/gconv"
+    found=$(in_root "$root" valkey-server --version | sed -n 's/.* v=\([0-9.]*\) .*/\1/p')
+    [ "$found" = "$version" ] || die "the package of Valkey $version holds ${found:-no server that runs}"
+    add_shell "$root"
+    mkdir -p "$root/tmp" "$root/data"
+    chmod 1777 "$root/tmp" "$root/data"
+    make_archive "$1" --name "docker.io/valkey/valkey:$version" --layer "$root"
+}
+
+# add_conda_server ROOT VERSION: in the places where Debian has them, so that all servers are started in one way.
+add_conda_server() {
+    local from
+    ensure_conda "valkey-server=$2"
+    from=$(conda_folder "valkey-server=$2")
+    cp -P "$from"/bin/valkey-* "$1/usr/bin/"
+    cp -L "$from"/lib/lib{ssl,crypto}.so.3 "$from/lib/libgcc_s.so.1" "$1/usr/lib/x86_64-linux-gnu/"
+}
+
+# A pod's sandbox container only has to stay.
+fill_pause() {
+    mkdir "$1/root"
+    cp /bin/busybox "$1/root/sleep"
+    make_archive "$1" --name "$PAUSE_IMAGE" --layer "$1/root" --entrypoint /sleep --entrypoint 2147483647 --user 65535:65535
+}
+
+# Debian's redis_exporter, for a ValkeyConfig's exporter.
+fill_exporter() {
+    unpack_debian "$DEBIAN_STABLE" "$1/root" prometheus-redis-exporter libc6
+    rm -rf "$1/root/usr/lib/x86_64-linux-gnu/gconv"
+    make_archive "$1" --name docker.io/local/redis-exporter:1 --layer "$1/root" --entrypoint /usr/bin/prometheus-redis-exporter
+    rm -rf "$1/root"
 }
 
 # in_root ROOT PROGRAM ARGUMENT...: runs a program of an unpacked Debian with its own libraries, without chroot, so
@@ -107,38 +152,4 @@ add_shell() {
     for applet in sh cat ls ps kill sleep env id grep head tail nslookup nc timeout date df du top vi; do
         [ -e "$1/usr/bin/$applet" ] || ln -s busybox "$1/usr/bin/$applet"
     done
-}
-
-# ensure_pause_image: needs the Kubernetes build.
-ensure_pause_image() {
-    local folder
-    folder=$(pause_folder)
-    [ -e "$folder/image.tar" ] || with_lock "$CACHE/images.lock" 600 make_pause_image "$folder"
-}
-
-make_pause_image() {
-    local folder=$1 work
-    [ ! -e "$folder/image.tar" ] || return 0
-    work=$(new_image_folder)
-    mkdir -p "$work/root"
-    cp "$BIN/pause" "$work/root/pause"
-    make_archive "$work" --name "$PAUSE_IMAGE" --layer "$work/root" --entrypoint /pause --user 65535:65535
-    rm -rf "$folder"
-    chmod 755 "$work"
-    mv "$work" "$folder"
-}
-
-exporter_folder() {
-    image_folder exporter "$(declare -f make_exporter_image)"
-}
-
-# make_exporter_image FOLDER: Debian's redis_exporter, for a ValkeyConfig's exporter.
-make_exporter_image() {
-    local folder=$1 work
-    [ ! -e "$folder/image.tar" ] || return 0
-    work=$(new_image_folder)
-    unpack_debian sid "$work/root" prometheus-redis-exporter libc6
-    make_archive "$work" --name docker.io/local/redis-exporter:1 --layer "$work/root" --entrypoint /usr/bin/prometheus-redis-exporter
-    rm -rf "$folder" "$work/root"
-    mv "$work" "$folder"
 }

@@ -15,6 +15,7 @@ test_it() {
         [ "$(find "$ROOT/test-harness/src/test" -name "${test%%#*}.java")" ] ||
             die "test it: no test '$test'; they are the classes in test-harness/src/test"
     done
+    choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
     use_instance "$name-test"
     # Comes first, because making the operator's image replaces classes that running tests would be reading.
     prepare_images "$(operator_folder)"
@@ -114,10 +115,11 @@ export_facts() {
 
 # export_server_roots: VALKEY_9_1_ROOT and so on, for tests that run a server as a process of this machine.
 export_server_roots() {
-    local line version suite
-    for line in "${SERVER_IMAGES[@]}"; do
-        read -r version suite <<<"$line"
-        version=${version%.*}
-        export "VALKEY_${version/./_}_ROOT=$(server_folder "${line% *}" "$suite")/root"
+    local version line
+    for version in $(available_servers); do
+        line=${version%.*}
+        export "VALKEY_${line/./_}_ROOT=$(server_folder "$version")/root"
     done
+    VALKEY_OPERATOR_IT_SERVER=$(default_server)
+    export VALKEY_OPERATOR_IT_SERVER
 }

@@ -7,14 +7,17 @@ LOCAL=$ROOT/test-harness/local
 CACHE=${XDG_CACHE_HOME:-$HOME/.cache}/valkey-operator
 STATES=${XDG_STATE_HOME:-$HOME/.local/state}/valkey-operator
 
-KUBERNETES_VERSION=1.37.2
+# Packages of a stable Debian keep their upstream version for as long as it is supported.
+DEBIAN_STABLE=trixie
 ALL_NODES=(node1 node2 node3)
 # A node's address is NODE_NETWORK and its number. The first address of SERVICE_NETWORK is that of the Service "kubernetes".
 # shellcheck disable=SC2034 # for control-plane.sh and node.sh
 if [ "${VALKEY_OPERATOR_IPV6:-}" ]; then
-    IP_VERSION=6 ANY_ADDRESS=:: NODE_NETWORK=fd00:10:: SERVICE_NETWORK=fd00:96::/112 SERVICE_ADDRESS=fd00:96::1 POD_NETWORK=fd00:244::/112
+    IP_VERSION=6 ANY_ADDRESS=:: NODE_NETWORK=fd00:10:: NODE_PREFIX=64
+    SERVICE_NETWORK=fd00:96::/112 SERVICE_ADDRESS=fd00:96::1 POD_NETWORK=fd00:244::/112
 else
-    IP_VERSION=4 ANY_ADDRESS=0.0.0.0 NODE_NETWORK=10.0.0. SERVICE_NETWORK=10.96.0.0/16 SERVICE_ADDRESS=10.96.0.1 POD_NETWORK=10.244.0.0/16
+    IP_VERSION=4 ANY_ADDRESS=0.0.0.0 NODE_NETWORK=10.0.0. NODE_PREFIX=24
+    SERVICE_NETWORK=10.96.0.0/16 SERVICE_ADDRESS=10.96.0.1 POD_NETWORK=10.244.0.0/16
 fi
 DNS_ADDRESS=${NODE_NETWORK}1
 DNS_DOMAIN=${VALKEY_OPERATOR_DNS_DOMAIN:-cluster.local}
@@ -48,7 +51,7 @@ with_lock() {
     mkdir -p "$(dirname "$file")"
     (
         exec 9>>"$file"
-        if ! flock -n 9; then
+        if ! flock -w 15 9; then
             say "  waiting up to $limit s for $file, which another part of ./dev holds"
             flock -w "$limit" 9 || die "another ./dev has held $file for $limit s; end it and try again"
         fi

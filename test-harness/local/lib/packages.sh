@@ -26,8 +26,7 @@ require_debian_root() {
     [ "$why" ] || [ "$(dpkg --print-architecture)" = amd64 ] || why="this machine is not amd64"
     [ "$why" ] || [ "$(id -u)" = 0 ] || why="this needs root (network namespaces, cgroups, apt-get)"
     [ -z "$why" ] ||
-        die "$why. On a Kubernetes cluster of your own:" \
-            "kubectl apply -f deploy/crds/ -f deploy/operator.yaml, then a sample from deploy/samples"
+        die "$why. For a Kubernetes of your own, see docs/user/INSTALL.md"
 }
 
 # is_there THING: a command or an absolute path.
@@ -97,7 +96,11 @@ unpack_debian() {
     local suite=$1 dest=$2 downloads package folder wanted=()
     shift 2
     for package in "$@"; do wanted+=("$package/$suite"); done
-    debian_apt "$suite" update
+    # One recent update serves all parts of a start.
+    if [ -z "$(find "$CACHE/apt/$suite/updated-${DEBIAN_ARCHITECTURE:-amd64}" -mmin -10 2>/dev/null)" ]; then
+        debian_apt "$suite" update
+        touch "$CACHE/apt/$suite/updated-${DEBIAN_ARCHITECTURE:-amd64}"
+    fi
     downloads=$(mktemp -d "$CACHE/apt/$suite/download.XXXXXX")
     (cd "$downloads" && debian_apt "$suite" download "${wanted[@]}")
     mkdir -p "$dest/usr/bin" "$dest/usr/sbin" "$dest/usr/lib" "$dest/usr/lib64"

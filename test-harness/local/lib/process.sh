@@ -83,8 +83,8 @@ delegate_controllers() {
         for controller in cpuset cpu io memory pids; do
             echo "+$controller" >"$group/cgroup.subtree_control" 2>/dev/null ||
                 grep -qw "$controller" "$group/cgroup.subtree_control" ||
-                die "cgroup $group does not hand down '$controller', which kubelet needs. On a Kubernetes cluster of" \
-                    "your own: kubectl apply -f deploy/crds/ -f deploy/operator.yaml"
+                die "cgroup $group does not hand down '$controller', which kubelet needs. For a Kubernetes of" \
+                    "your own, see docs/user/INSTALL.md"
         done
     done
 }

@@ -24,6 +24,10 @@ dns_answers() {
     in_network timeout 2 busybox nslookup "kubernetes.default.svc.$DNS_DOMAIN" "$DNS_ADDRESS"
 }
 
+services_are_routed() {
+    in_network curl -s -m 2 --noproxy '*' --cacert "$KEEP/ca.crt" --resolve "kubernetes:443:$SERVICE_ADDRESS" https://kubernetes/readyz
+}
+
 # instance_state: prints one word.
 #   up        all there
 #   degraded  something of a node was killed, the control plane is all there
@@ -93,6 +97,7 @@ prepare_state() {
     echo "$STATE" >"/run/$ID.lock" # before there is anything that only its owner may end
     mkdir -p "$STATE/run"
     echo "$BIN" >"$STATE/run/bin"
+    echo "$KUBERNETES_VERSION" >"$STATE/run/kubernetes"
     rm -rf "$STATE/log"
     mkdir -p "$STATE/log"
     choose_port
@@ -120,6 +125,8 @@ start_processes() {
     wait_for_nodes
     wait_for 90 "the service account 'default' (log: $STATE/log/controller-manager.log)" kube get serviceaccount default
     wait_for 90 "the cluster's DNS (log: $STATE/log/dns.log)" dns_answers
+    wait_for 90 "kube-proxy (log: $STATE/log/proxy.log)" services_are_routed
+    wait_for 90 "the StorageClass (log: $STATE/log/volumes.log)" kube get storageclass local
 }
 
 # start_node NODE: starts what is missing of a node, in the mount namespace of its daemons and shims; if all of them

@@ -1,6 +1,9 @@
 # shellcheck shell=bash
-# JDK 25 and Go 1.26: those of this machine where they are, else Debian packages, installed where this Debian has
-# them and otherwise unpacked from Debian sid beside the libraries they were built for.
+# JDK 25 and Go: those of this machine where they are, else Debian packages, installed where this Debian has
+# them and otherwise unpacked from Debian stable beside the libraries they were built for.
+
+# Any Go since 1.21 fetches this one as a Go module.
+GO_VERSION=1.26.6
 
 # find_jdk25: prints the home of a JDK 25 (with a compiler), or fails.
 find_jdk25() {
@@ -14,11 +17,11 @@ find_jdk25() {
     return 1
 }
 
-# find_go: prints the command of a Go 1.26 or later, or fails.
+# find_go: prints the command of a Go 1.21 or later, or fails.
 find_go() {
     local go
-    for go in "$(command -v go)" /usr/local/go/bin/go /usr/lib/go-1.*/bin/go "$CACHE"/go/usr/lib/go-1.26/bin/go; do
-        if [ -x "$go" ] && GOTOOLCHAIN=local "$go" version 2>/dev/null | grep -E 'go1\.(2[6-9]|[3-9][0-9])' >/dev/null; then
+    for go in "$(command -v go)" /usr/local/go/bin/go /usr/lib/go-1.*/bin/go "$CACHE"/go/usr/lib/go-1.*/bin/go; do
+        if [ -x "$go" ] && GOTOOLCHAIN=local "$go" version 2>/dev/null | grep -E 'go1\.(2[1-9]|[3-9][0-9])' >/dev/null; then
             echo "$go"
             return
         fi
@@ -50,18 +53,15 @@ ensure_jdk25() {
 # ensure_go: sets GO.
 ensure_go() {
     if ! GO=$(find_go); then
-        step "Go 1.26"
-        if has_package golang-1.26-go; then
-            with_lock "$CACHE/apt.lock" 600 install_packages golang-1.26-go
-        else
-            with_lock "$CACHE/go.lock" 900 unpack_foreign go golang-1.26-go golang-1.26-src libc6
-        fi
-        GO=$(find_go) || die "no Go 1.26 could be had; install one and put it on the PATH"
+        step "Go"
+        with_lock "$CACHE/go.lock" 900 unpack_foreign go golang-1.24-go golang-1.24-src libc6
+        GO=$(find_go) || die "no Go could be had; install 1.21 or later and put it on the PATH"
         step_done "$GO"
     fi
+    export GOTOOLCHAIN=go$GO_VERSION
 }
 
-# unpack_foreign NAME PACKAGE...: sid's packages in the cache, every program in them tied to sid's loader and
+# unpack_foreign NAME PACKAGE...: Debian stable's packages in the cache, every program in them tied to its loader and
 # libraries there, because those of an older Debian lack symbols that they need.
 unpack_foreign() {
     local name=$1 dest=$CACHE/$1 work
@@ -71,7 +71,7 @@ unpack_foreign() {
     [ -e /etc/ssl/certs/java/cacerts ] || install_packages ca-certificates-java
     command -v patchelf >/dev/null || install_packages patchelf
     work=$(mktemp -d "$CACHE/$name.XXXXXX")
-    unpack_debian sid "$work" "$@"
+    unpack_debian "$DEBIAN_STABLE" "$work" "$@"
     tie_to_libraries "$work" "$dest"
     mv "$work" "$dest"
 }

@@ -21,9 +21,8 @@ kill_recorded() {
 }
 
 pods_answer_by_name() {
-    use_kubernetes
     local server
-    server=$(server_folder 9.1.2 sid)/root
+    server=$(server_folder "$(default_server)")/root
     dev "$A" run "$server/usr/lib64/ld-linux-x86-64.so.2" --library-path "$server/usr/lib/x86_64-linux-gnu" \
         "$server/usr/bin/valkey-cli" -h pods.default.svc.cluster.local ping
 }
@@ -48,6 +47,41 @@ test_ordinary_life() {
     check "up again changes nothing" dev $A up --bare
     check "the API server is still the same process" [ "$(pid_of $A apiserver)" = "$before" ]
     check "status" dev $A status
+}
+
+pod_with_volume() {
+    dev $A kubectl apply -f "$LOCAL/test/volume.yaml" && dev $A kubectl wait --for=condition=Ready pod/kept --timeout=90s
+}
+
+# through_service ANSWER WORD...: the pod sends a command to itself, by the address of its Service.
+through_service() {
+    dev $A kubectl exec kept -- valkey-cli -t 2 -h kept "${@:2}" | grep -x "$1"
+}
+
+answers() (
+    wait_for 30 "the answer $1" through_service "$@"
+)
+
+volume_is_on_node_of_pod() {
+    local node
+    node=$(dev $A kubectl get pod kept -o jsonpath='{.spec.nodeName}')
+    [ "$(dev $A kubectl get pv -o jsonpath='{..nodeAffinity..values[0]}')" = "$node" ] && ls "$STATES/$A/$node"/volumes/*/dump.rdb
+}
+
+volume_goes_with_claim() {
+    dev $A kubectl delete -f "$LOCAL/test/volume.yaml" && dev $A kubectl wait --for=delete pv --all --timeout=60s &&
+        refused ls -d "$STATES/$A"/node*/volumes/*
+}
+
+test_services_and_volumes() {
+    check "a pod with a claim runs" pod_with_volume
+    check "it reaches itself through kube-proxy" answers OK set greeting hello
+    check "it writes to its volume" answers OK save
+    check "the volume is bound to the pod's node" volume_is_on_node_of_pod
+    check "the pod is deleted" dev $A kubectl delete pod kept
+    check "another pod with that claim runs" pod_with_volume
+    check "it has the data" answers hello get greeting
+    check "the volume is deleted with its claim" volume_goes_with_claim
 }
 
 operator_pod() {
@@ -77,7 +111,7 @@ edited_operator() {
 }
 
 raised_server() {
-    local node tag=docker.io/valkey/valkey:9.1.2
+    local node tag=docker.io/valkey/valkey:9.1.0
     sed -i /valkey-9/d "$STATE/run/images"
     for node in "${ALL_NODES[@]}"; do
         "$BIN/ctr" -a "$STATE/$node/run/containerd.sock" -n k8s.io images rm $tag
@@ -182,6 +216,7 @@ cleanup() {
 
 trap cleanup EXIT
 test_ordinary_life
+test_services_and_volumes
 test_changed_images
 test_two_instances
 test_kills

@@ -20,8 +20,8 @@ import java.util.Map;
  */
 public final class Scenario implements AutoCloseable {
 
-    /** Server version of clusters that ask for none. */
-    public static final String SERVER_VERSION = "9.1.2";
+    /** Server version of clusters that ask for none: the newest of which {@code ./dev} could make an image. */
+    public static final String SERVER_VERSION = System.getenv().getOrDefault("VALKEY_OPERATOR_IT_SERVER", "9.1.0");
 
     private static final Duration FORMING = Duration.ofMinutes(2);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);

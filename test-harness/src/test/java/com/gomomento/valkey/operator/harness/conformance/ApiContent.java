@@ -46,7 +46,7 @@ final class ApiContent {
                         new ShardId(0),
                         Fingerprint.of("template"),
                         "image",
-                        "9.1.2",
+                        "9.1.0",
                         "host",
                         marks(value),
                         marks(value),

@@ -54,7 +54,7 @@ class CustomResourcesIT {
             1,
             2,
             16384,
-            Optional.of("9.1.2"),
+            Optional.of("9.1.0"),
             "orders.shop.svc.cluster.local:6379");
 
     private static CustomResourceApi api;
@@ -173,7 +173,7 @@ class CustomResourcesIT {
                                     "Shards", "2",
                                     "Replicas", "1",
                                     "Ready", "1/2",
-                                    "Version", "9.1.2",
+                                    "Version", "9.1.0",
                                     "Config", "production",
                                     "Message", "shard 1 waits for its replica"));
                 });

@@ -186,7 +186,7 @@ class ClusterStatusIT extends SharedBed {
                 0,
                 1,
                 0,
-                Optional.of("9.1.2"),
+                Optional.of("9.1.0"),
                 "told.shop.svc.cluster.local:6379");
     }
 }

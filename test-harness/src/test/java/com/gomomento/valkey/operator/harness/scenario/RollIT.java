@@ -69,7 +69,7 @@ class RollIT {
         checks.settled(FORMING);
         Canaries canaries = cluster.writeCanaries();
         try (Writer writer = cluster.startWriter()) {
-            scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.2")));
+            scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image("9.1.0")));
             cluster.awaitState("Updating", FORMING);
             checks.settled(ROLLING);
             writer.stop();
@@ -77,7 +77,7 @@ class RollIT {
             assertThat(writer.failures()).isEmpty();
         }
         canaries.assertAll();
-        assertThat(cluster.view().version()).isEqualTo("9.1.2");
+        assertThat(cluster.view().version()).isEqualTo("9.1.0");
     }
 
     /**

@@ -198,9 +198,12 @@ metadata:
     app.kubernetes.io/name: valkey-operator
 spec:
   replicas: 1
-  # Two operators at once are safe but have no advantage, so the old one stops first.
+  # The old operator stops only after the new one has run for 10 s. So it keeps running if the new image can't be pulled,
+  # or crashes at start. Two operators at once are safe.
+  minReadySeconds: 10
   strategy:
-    type: Recreate
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
     matchLabels:
       # As in v0.6, because a selector can't be changed.
@@ -237,7 +240,8 @@ spec:
         kubernetes.io/os: linux
       containers:
         - name: operator
-          image: docker.io/gomomento/valkey-operator:0.7.0
+          # No image is published, and no registry can have this name. Load your build under it, or name your own registry.
+          image: unpublished.invalid/valkey-operator:0.7.0
           imagePullPolicy: IfNotPresent
           env:
             - name: RUST_LOG

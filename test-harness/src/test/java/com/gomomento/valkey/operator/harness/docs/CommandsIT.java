@@ -157,7 +157,7 @@ class CommandsIT {
     /** Runs it as a user would, from the root of the checkout; a sentence if it fails. */
     private List<String> run(LocalCluster instance, String command) throws IOException, InterruptedException {
         String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
-        String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("plugin").toAbsolutePath() + "; " + here;
+        String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("deploy/plugin").toAbsolutePath() + "; " + here;
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", withPlugin)
                 // Keys and certificates stay out of the checkout.

@@ -21,7 +21,7 @@ class PluginIT {
                 List.of(
                         "bash",
                         "-c",
-                        "PATH=$PATH:$0/plugin; kubectl " + words.replace("-n", "-n " + scenario.namespace()),
+                        "PATH=$PATH:$0/deploy/plugin; kubectl " + words.replace("-n", "-n " + scenario.namespace()),
                         scenario.bench().cluster().repository().toString()),
                 "");
     }

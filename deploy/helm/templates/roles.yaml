@@ -1,0 +1,83 @@
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-operator
+  {{- include "valkey-operator.metadata" (list . dict) }}
+rules:
+  # Objects that users declare. The operator reads them and only writes their status.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyimages, valkeyconfigs, valkeyroles]
+    verbs: [get, list, watch]
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters]
+    verbs: [get, list, watch]
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters/status, valkeynodes/status]
+    verbs: [patch]
+  # Needed if the admission plugin OwnerReferencesPermissionEnforcement is on, because the operator's objects block the
+  # deletion of their ValkeyCluster.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters/finalizers]
+    verbs: [update]
+  # Objects that the operator creates for a cluster. Kubernetes deletes them together with their cluster.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeynodes]
+    verbs: [get, list, watch, create, delete]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list, watch, create, patch, delete]
+  # Gives a running pod more or less CPU and memory. Without it, such changes replace the pod.
+  - apiGroups: [""]
+    resources: [pods/resize]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [services, configmaps, secrets]
+    verbs: [get, list, watch, create, patch]
+  # Replaces the immutable Secret with the internal users' passwords. Without it, everything but their rotation works.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [delete]
+  # Only for adopting clusters of v0.6: removes their finalizers and their old ACL file.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeynodes]
+    verbs: [patch]
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [delete]
+  # Moves members away from machines that are drained, and apart from each other.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
+  # Reads a namespace's labels if a ValkeyConfig has a namespaceSelector. Without it, clusters with such a ValkeyConfig are refused.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
+  # Tells of scaling, failovers and other turning points.
+  - apiGroups: [""]
+    resources: [events]
+    verbs: [create, patch]
+  - apiGroups: [policy]
+    resources: [poddisruptionbudgets]
+    verbs: [get, list, watch, create, patch]
+---
+# Becomes a part of Kubernetes' roles view, edit and admin.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-view
+  {{- include "valkey-operator.metadata" (list . (dict "labels" (dict "rbac.authorization.k8s.io/aggregate-to-view" "true"))) }}
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes]
+    verbs: [get, list, watch]
+---
+# Becomes a part of edit and admin.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: valkey-edit
+  {{- include "valkey-operator.metadata" (list . (dict "labels" (dict "rbac.authorization.k8s.io/aggregate-to-edit" "true"))) }}
+rules:
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeyclusters, valkeyclusters/scale]
+    verbs: [create, update, patch, delete, deletecollection]

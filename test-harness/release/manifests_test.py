@@ -1,0 +1,65 @@
+"""What deploy/release/manifests.py writes, and which images the repository names."""
+import pathlib
+import re
+import subprocess
+import tarfile
+import tempfile
+import unittest
+
+import yaml
+from rendering import CHART, DEPLOY, ROOT, objects, pod, render
+
+DEFAULT_IMAGE = pod(objects((DEPLOY / "operator.yaml").read_text()))["spec"]["containers"][0]["image"]
+IMAGE = "registry.example:5000/team/operator:1"
+
+
+class Release(unittest.TestCase):
+    def write(self) -> pathlib.Path:
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        subprocess.run([DEPLOY / "release/manifests.py", folder, IMAGE], check=True)
+        return folder
+
+    def test_manifests_and_chart_differ_from_the_repository_only_in_the_image(self) -> None:
+        folder = self.write()
+        self.assertEqual(objects((DEPLOY / "operator.yaml").read_text().replace(DEFAULT_IMAGE, IMAGE)),
+                         objects((folder / "operator.yaml").read_text()))
+        packaged = render({}, "--include-crds", chart=folder / f"valkey-operator-{DEFAULT_IMAGE.split(':')[1]}.tgz")
+        self.assertEqual(render({"image": IMAGE}, "--include-crds"), packaged)
+        crds = {key: item for key, item in packaged.items() if key.startswith("CustomResourceDefinition/")}
+        self.assertEqual(5, len(crds))
+        self.assertEqual(crds, objects((folder / "crds.yaml").read_text()))
+
+    def test_the_columns_of_v06_come_first_and_no_other_is_lost(self) -> None:
+        folder = self.write()
+        usual, old = objects((folder / "crds.yaml").read_text()), objects((folder / "crds-v06-columns.yaml").read_text())
+        shown = {}
+        for key, crd in old.items():
+            columns, usual_columns = (item["spec"]["versions"][0].pop("additionalPrinterColumns") for item in (crd, usual[key]))
+            self.assertLessEqual({column["jsonPath"] for column in usual_columns}, {column["jsonPath"] for column in columns})
+            shown[crd["spec"]["names"]["kind"]] = [column["name"] for column in columns if "priority" not in column]
+        self.assertEqual(["Config", "Shards", "Replicas", "State"], shown["ValkeyCluster"])
+        self.assertEqual(usual, old)
+
+    def test_the_plugin_can_be_run(self) -> None:
+        with tarfile.open(self.write() / "kubectl-valkey.tgz") as plugin:
+            self.assertEqual({"kubectl-valkey": 0o755, "kubectl_complete-valkey": 0o755}, {file.name: file.mode for file in plugin})
+
+    def test_a_second_run_writes_the_same_bytes(self) -> None:
+        first, second = ({file.name: file.read_bytes() for file in self.write().iterdir()} for _ in range(2))
+        self.assertEqual(first, second)
+
+
+class Names(unittest.TestCase):
+    def test_chart_and_image_have_one_version(self) -> None:
+        chart = yaml.safe_load((CHART / "Chart.yaml").read_text())
+        self.assertEqual({DEFAULT_IMAGE.split(":")[1]}, {chart["version"], chart["appVersion"]})
+
+    def test_nobody_else_can_publish_an_image_that_is_named(self) -> None:
+        """Whoever owns such a name could run code with the operator's rights. The domains here are reserved (RFC 2606)."""
+        text = subprocess.run(["git", "grep", "-Ih", "", "--", "deploy", "docs", "examples", ":(glob)*.md"],
+                              cwd=ROOT, capture_output=True, text=True, check=True).stdout
+        named = set(re.findall(r"(?:\bimage[:=]|repository:) ?\"?([\w.-]+[:/][\w.:/@-]+)", text))
+        named |= set(re.findall(r"[\w.:/-]+/valkey-operator[:@]\w[\w.]*", text))
+        self.assertIn(DEFAULT_IMAGE, named)
+        allowed = r"[\w.]+\.(invalid|example)/|([\w.]+\.)?example\.com/|YOUR/|ghcr\.io/OWNER/|docker\.io/valkey/valkey(:|$)"
+        self.assertEqual([], [image for image in named if not re.match(allowed, image)])

@@ -120,6 +120,6 @@ export_server_roots() {
         line=${version%.*}
         export "VALKEY_${line/./_}_ROOT=$(server_folder "$version")/root"
     done
-    VALKEY_OPERATOR_IT_SERVER=$(default_server)
-    export VALKEY_OPERATOR_IT_SERVER
+    VALKEY_OPERATOR_IT_SERVERS=$(available_servers | paste -sd' ')
+    export VALKEY_OPERATOR_IT_SERVERS
 }

@@ -20,8 +20,8 @@ import java.util.Map;
  */
 public final class Scenario implements AutoCloseable {
 
-    /** Server version of clusters that ask for none: the newest of which {@code ./dev} could make an image. */
-    public static final String SERVER_VERSION = System.getenv().getOrDefault("VALKEY_OPERATOR_IT_SERVER", "9.1.0");
+    /** Server version of clusters that ask for none. */
+    public static final String SERVER_VERSION = serverVersions().getFirst();
 
     private static final Duration FORMING = Duration.ofMinutes(2);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
@@ -55,6 +55,13 @@ public final class Scenario implements AutoCloseable {
                 .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
                 .endMetadata()
                 .build();
+    }
+
+    /** The versions of which the nodes have an image, the newest first. Without conda there is no Valkey 9. */
+    public static List<String> serverVersions() {
+        return List.of(System.getenv()
+                .getOrDefault("VALKEY_OPERATOR_IT_SERVERS", "9.1.0 8.1.1")
+                .split(" "));
     }
 
     /** For what a scenario leaves to chance: {@code VALKEY_OPERATOR_IT_SEED} or, without it, another each time. */

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The operator promotes a replica as soon as a primary has ended, and never before. */
 @ScenarioTest
@@ -19,7 +18,7 @@ class DeadPrimaryIT {
     private static final String FORCED = "primary has ended, issued FAILOVER FORCE on replica";
 
     @ParameterizedTest(name = "server {0}")
-    @ValueSource(strings = {Scenario.SERVER_VERSION, "8.1.1"})
+    @EachServerVersion
     void nobodyWaitsForTheNodeTimeout(String version, Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.handle("shop")
                 .create(Manifests.cluster(

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** More dies at once than the engine can mend by itself. */
 @ScenarioTest
@@ -41,7 +40,7 @@ class FailureIT {
     }
 
     @ParameterizedTest(name = "server {0}")
-    @ValueSource(strings = {Scenario.SERVER_VERSION, "8.1.1"})
+    @EachServerVersion
     void theOnlyPrimary(String version, Scenario scenario) throws IOException {
         String config = scenario.config("own", scenario.image(version), Map.of());
         ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 1, 1));

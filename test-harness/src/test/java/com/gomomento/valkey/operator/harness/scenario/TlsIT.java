@@ -15,7 +15,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters with TLS and users, as clients see them that verify names. */
 @ScenarioTest
@@ -80,7 +79,7 @@ class TlsIT {
     }
 
     @ParameterizedTest(name = "server {0}")
-    @ValueSource(strings = {Scenario.SERVER_VERSION, "8.1.1"})
+    @EachServerVersion
     void renewalsAndNewCasBreakNoLink(String version, Scenario scenario) throws IOException, GeneralSecurityException {
         Authority old = Authority.root(folder.resolve("old"));
         TlsFiles first = old.issue(host(scenario), Duration.ofDays(29));

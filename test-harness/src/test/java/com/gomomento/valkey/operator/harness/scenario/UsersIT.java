@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users change on running servers. */
 @ScenarioTest
@@ -25,7 +24,7 @@ class UsersIT {
     private static final Door APP = Door.OPEN.as("app", "first password of app");
 
     @ParameterizedTest(name = "server {0}")
-    @ValueSource(strings = {Scenario.SERVER_VERSION, "8.1.1"})
+    @EachServerVersion
     void whatIsRevokedEndsAndAllElseStays(String version, Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.handle("shop")
                 .create(Manifests.cluster(scenario.config("own", scenario.image(version), Map.of()), 1, 1));

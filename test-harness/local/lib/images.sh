@@ -5,8 +5,7 @@
 
 IMAGE_TIME=1796083200 # of every file in every image: 2026-12-01, so that the same content gives the same image
 
-IMAGE_RECIPES=(make_archive make_local_image add_shell unpack_debian make_operator_image
-    build_operator make_base_layer make_runtime_layer make_aot_cache)
+IMAGE_RECIPES=(make_archive make_local_image add_shell unpack_debian)
 
 # The first is the samples' and comes from conda-forge. The second is Debian stable's, which everybody can have.
 SERVER_VERSIONS=(9.1.0 8.1.1)

@@ -65,6 +65,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final EventWriter events;
     private final LoadPort load;
     private final AdoptionPort adoption;
+    private final EarlierOperators earlier;
     private final Duration patience;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
@@ -82,6 +83,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.adoption = new V06Objects(api, mirror, this::complete, clock);
+        this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
         this.executor = new ActionExecutor(writer, status, mirror, known);
     }
@@ -181,6 +183,18 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         }
         throw new KubernetesUnavailableException(
                 "ConfigMap " + namespace + "/" + name + " can't be read: " + answer.words());
+    }
+
+    /**
+     * Asks the API server for pods of v0.6 or of the first builds of 0.7 in the operator's own namespace. Such an operator
+     * would undo what this one does, so call {@link #start} only once there is none.
+     *
+     * @param ownPod the name of this process's pod; it and its copies don't count
+     * @return the names of the pods that may still run; empty also without the right to list pods there
+     * @throws KubernetesUnavailableException if the API server does not tell, with the reason
+     */
+    public List<String> earlierOperators(String namespace, String ownPod) throws KubernetesUnavailableException {
+        return earlier.beside(new ObjectName(namespace, ownPod));
     }
 
     /**

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ public final class Main {
     private static final String DEFAULT_NAMESPACE = "valkey-operator";
     private static final Duration FIRST_CONFIG_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_CONFIG_RETRY = Duration.ofSeconds(8);
+    private static final Duration EARLIER_OPERATOR_CHECK = Duration.ofSeconds(3);
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger("operator");
 
@@ -58,7 +60,27 @@ public final class Main {
             System.exit(1);
             return;
         }
+        awaitEarlierOperators(kubernetes);
         run(kubernetes, config.get());
+    }
+
+    /** In a rolling update of the Deployment, the old pod stops only after this one has started. */
+    private static void awaitEarlierOperators(Fabric8KubernetesPort kubernetes) throws InterruptedException {
+        String ownPod = System.getenv().getOrDefault("HOSTNAME", "unknown");
+        while (true) {
+            try {
+                List<String> pods = kubernetes.earlierOperators(ownNamespace(), ownPod);
+                if (pods.isEmpty()) {
+                    return;
+                }
+                LOG.atWarn().addKeyValue("pod", pods.getFirst()).log("waiting for an earlier operator to stop");
+            } catch (KubernetesUnavailableException e) {
+                LOG.atWarn()
+                        .addKeyValue("error", String.valueOf(e.getMessage()))
+                        .log("waiting for an earlier operator to stop");
+            }
+            Thread.sleep(EARLIER_OPERATOR_CHECK);
+        }
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {

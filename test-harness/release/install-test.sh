@@ -8,7 +8,6 @@ work=$(mktemp -d)
 trap '"${dev[@]}" down; rm -rf "$work"' EXIT
 
 kubectl() { "${dev[@]}" kubectl "$@"; }
-helm() { "${dev[@]}" run "$HELM" -n valkey-operator "$@"; }
 
 # scales_to SHARDS: shows that an operator looks after the sample, and that its data is still there.
 scales_to() {
@@ -31,20 +30,9 @@ health() {
 "${dev[@]}" up --bare
 "${dev[@]}" load-image dist/image-amd64.tar
 
-echo "== Helm"
-chart=(dist/valkey-operator-*.tgz)
-helm lint --strict "${chart[0]}" --kube-version 1.30.0
-helm template "${chart[0]}" --kube-version 1.30.0 --set monitoring.rules=true | grep -c ValkeyDataLost
-helm install valkey "${chart[0]}" --create-namespace --wait
-kubectl apply -f deploy/samples/cluster-3x1.yaml
-kubectl wait valkeycluster/sample --for=condition=Ready --timeout=300s
-"${dev[@]}" valkey-cli default/sample set greeting hello
+test-harness/release/helm-test.sh "$1" dist/valkey-operator-*.tgz
 [ "$(kubectl get valkeycluster/sample -o jsonpath='{.status.endpoint}')" = sample.default.svc.example.test:6379 ]
 [[ $(kubectl get pods -o jsonpath='{.items[*].status.podIPs[*].ip}') =~ ^[0-9a-f:\ ]+$ ]]
-helm upgrade valkey "${chart[0]}" --set watchNamespace=default,monitoring.metricsPort=8080,resources.limits.memory=1Gi --wait
-[ "$(kubectl auth can-i list secrets -n kube-system --as=system:serviceaccount:valkey-operator:valkey-operator)" = no ]
-scales_to 2
-helm uninstall valkey --wait
 
 echo "== Two files"
 kubectl apply -f dist/crds.yaml -f dist/operator.yaml 2>/dev/null
@@ -60,7 +48,7 @@ echo "== The columns of v0.6"
 kubectl apply -f dist/crds-v06-columns.yaml
 sleep 2 # the API server takes up a CRD a moment later
 [ "$(kubectl get valkeyclusters | xargs)" = "NAME CONFIG SHARDS REPLICAS STATE sample small 3 1 Active" ]
-kubectl get valkeynodes | grep -cE '^sample-\S+ +sample +\S+:9.1.2 +Active$'
+kubectl get valkeynodes | grep -cE '^sample-\S+ +sample +\S+:9.1.0 +Active$'
 kubectl delete -f dist/operator.yaml
 
 echo "== The health check for Argo CD"

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
 import com.gomomento.valkey.operator.harness.scenario.LocalCluster;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
@@ -11,6 +12,7 @@ import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,6 +63,12 @@ class CommandsIT {
             "git diff",
             "shows what the line before it wrote");
 
+    /** The test machine has neither Docker nor kind. This instance has the operator's image already. */
+    private static final Pattern NEEDS_DOCKER = Pattern.compile("(docker (build|push)|kind load docker-image) .*");
+
+    /** The reader's own image, for which the one in this instance stands. */
+    private static final String IMAGE_ON_THE_PAGE = "YOUR/IMAGE:TAG";
+
     /** A pod that a page names, of a cluster that this test makes. */
     private static final String POD_ON_THE_PAGE = "my-cluster-8c04d";
 
@@ -80,11 +89,20 @@ class CommandsIT {
                     () -> scenario.check(myCluster).state());
             String pod = myCluster.livePods().getFirst().getMetadata().getName();
             Files.writeString(folder.resolve("log"), operatorLog(scenario));
+            String image = GuestOperator.shipped(scenario, Deployment.class)
+                    .getSpec()
+                    .getTemplate()
+                    .getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .getImage();
             List<String> failures = new ArrayList<>();
             int run = 0;
             for (String command : commands()) {
-                if (!NOT_HERE.containsKey(command)) {
-                    failures.addAll(run(instance, command.replace(POD_ON_THE_PAGE, pod)));
+                if (!NOT_HERE.containsKey(command)
+                        && !NEEDS_DOCKER.matcher(command).matches()) {
+                    failures.addAll(
+                            run(instance, command.replace(POD_ON_THE_PAGE, pod).replace(IMAGE_ON_THE_PAGE, image)));
                     run++;
                 }
             }

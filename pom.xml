@@ -37,6 +37,8 @@
     <fabric8.version>7.9.0</fabric8.version>
     <jackson.version>2.21.8</jackson.version>
     <glide.version>2.3.1</glide.version>
+    <!-- GLIDE holds native code. The image for arm64 is built with linux-aarch_64. -->
+    <glide.classifier>linux-x86_64</glide.classifier>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -103,7 +105,7 @@
         <groupId>io.valkey</groupId>
         <artifactId>valkey-glide</artifactId>
         <version>${glide.version}</version>
-        <classifier>linux-x86_64</classifier>
+        <classifier>${glide.classifier}</classifier>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -311,6 +313,14 @@
             </java>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -391,10 +401,6 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.3</version>
-            <configuration>
-              <outputFormat>json</outputFormat>
-            </configuration>
             <executions>
               <execution>
                 <goals>
@@ -423,6 +429,71 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Builds what ships, without linters and tests. It writes to a folder of its own, so that the checked build never takes
+           these classes for its own. A plugin with the phase "none" is not even downloaded. -->
+      <id>ship</id>
+      <activation>
+        <property>
+          <name>ship.directory</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${ship.directory}/${project.artifactId}</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <proc>none</proc>
+              <compilerArgs combine.self="override"/>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-rules</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -53,7 +53,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The image contains the jar and target/lib unchanged. -->
+        <!-- The image contains the jar and this folder unchanged. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

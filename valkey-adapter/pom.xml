@@ -22,7 +22,7 @@
     <dependency>
       <groupId>io.valkey</groupId>
       <artifactId>valkey-glide</artifactId>
-      <classifier>linux-x86_64</classifier>
+      <classifier>${glide.classifier}</classifier>
     </dependency>
   </dependencies>
 

@@ -12,12 +12,15 @@ import os
 import stat
 import tarfile
 import tempfile
+from collections.abc import Iterator
 
 MEDIA = "application/vnd.oci.image"
 BLOB_CHUNK_BYTES = 1 << 20
 
+Layer = tuple[str, str, int]
 
-def main():
+
+def main() -> None:
     arguments = parse_arguments()
     with tempfile.TemporaryDirectory(dir=os.path.dirname(os.path.abspath(arguments.out))) as work:
         layers = [make_layer(folder, os.path.join(work, str(i)), arguments.time)
@@ -25,10 +28,10 @@ def main():
         write_archive(arguments, layers)
 
 
-def parse_arguments():
+def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--out", required=True, help="the archive to write")
-    parser.add_argument("--name", required=True, help="the image's full name, as in docker.io/valkey/valkey:9.1.2")
+    parser.add_argument("--name", required=True, help="the image's name, as in docker.io/valkey/valkey:9.1.0")
     parser.add_argument("--layer", required=True, action="append", help="a folder; may be given several times")
     parser.add_argument("--time", required=True, type=int, help="the time of every file, in seconds since 1970")
     parser.add_argument("--env", default=[], action="append", help="NAME=VALUE")
@@ -38,7 +41,7 @@ def parse_arguments():
     return parser.parse_args()
 
 
-def make_layer(folder, path, time):
+def make_layer(folder: str, path: str, time: int) -> Layer:
     """Writes the folder as a tar file and returns (path, digest, bytes)."""
     with tarfile.open(path, "w", format=tarfile.PAX_FORMAT) as tar:
         for name in sorted(all_names(folder)):
@@ -50,13 +53,13 @@ def make_layer(folder, path, time):
     return path, "sha256:" + digest.hexdigest(), os.path.getsize(path)
 
 
-def all_names(folder):
+def all_names(folder: str) -> Iterator[str]:
     for parent, folders, files in os.walk(folder):
         for name in folders + files:
             yield os.path.relpath(os.path.join(parent, name), folder)
 
 
-def add(tar, folder, name, time):
+def add(tar: tarfile.TarFile, folder: str, name: str, time: int) -> None:
     path = os.path.join(folder, name)
     info = tar.gettarinfo(path, arcname=name)
     if info is None or info.type not in (tarfile.REGTYPE, tarfile.DIRTYPE, tarfile.SYMTYPE, tarfile.LNKTYPE):
@@ -72,7 +75,7 @@ def add(tar, folder, name, time):
         tar.addfile(info)
 
 
-def write_archive(arguments, layers):
+def write_archive(arguments: argparse.Namespace, layers: list[Layer]) -> None:
     config = as_json({
         "architecture": arguments.architecture,
         "os": "linux",
@@ -92,7 +95,7 @@ def write_archive(arguments, layers):
     })
     entry = describe(f"{MEDIA}.manifest.v1+json", manifest)
     entry["annotations"] = {
-        "io.containerd.image.name": arguments.name,
+        "io.containerd.image.name": full_name(arguments.name),
         "org.opencontainers.image.ref.name": arguments.name.rsplit(":", 1)[-1],
     }
     index = as_json({"schemaVersion": 2, "mediaType": f"{MEDIA}.index.v1+json", "manifests": [entry]})
@@ -106,23 +109,31 @@ def write_archive(arguments, layers):
             archive.add(path, arcname=blob_name(digest))
 
 
-def as_json(value):
+def full_name(name: str) -> str:
+    """Kubernetes looks for "me/operator:1" under "docker.io/me/operator:1", and containerd imports a name as it stands."""
+    first, slash, _ = name.partition("/")
+    if not slash:
+        return f"docker.io/library/{name}"
+    return name if first == "localhost" or "." in first or ":" in first else f"docker.io/{name}"
+
+
+def as_json(value: object) -> bytes:
     return json.dumps(value, sort_keys=True).encode()
 
 
-def digest_of(data):
+def digest_of(data: bytes) -> str:
     return "sha256:" + hashlib.sha256(data).hexdigest()
 
 
-def blob_name(digest):
+def blob_name(digest: str) -> str:
     return "blobs/" + digest.replace(":", "/")
 
 
-def describe(media_type, data):
+def describe(media_type: str, data: bytes) -> dict[str, object]:
     return {"mediaType": media_type, "digest": digest_of(data), "size": len(data)}
 
 
-def put(archive, name, data):
+def put(archive: tarfile.TarFile, name: str, data: bytes) -> None:
     info = tarfile.TarInfo(name)
     info.size = len(data)
     archive.addfile(info, io.BytesIO(data))

@@ -31,8 +31,10 @@ shopt -s inherit_errexit
 . "$ROOT/test-harness/local/lib/deploy.sh"
 # shellcheck source=test-harness/local/lib/monitoring.sh
 . "$ROOT/test-harness/local/lib/monitoring.sh"
-# shellcheck source=deploy/release/release.sh
-. "$ROOT/deploy/release/release.sh"
+# shellcheck source=test-harness/local/lib/chart.sh
+. "$ROOT/test-harness/local/lib/chart.sh"
+# shellcheck source=test-harness/local/lib/image-tests.sh
+. "$ROOT/test-harness/local/lib/image-tests.sh"
 # shellcheck source=test-harness/local/lib/commands.sh
 . "$ROOT/test-harness/local/lib/commands.sh"
 # shellcheck source=test-harness/local/lib/lanes.sh

@@ -1,22 +1,19 @@
 # shellcheck shell=bash
-# The operator's image: a small Debian, a Java runtime with the modules it needs, its libraries, itself and an AOT
-# cache. deploy/Dockerfile takes the same steps for those who have Docker.
+# The operator's image for ./dev: the recipe in deploy/image, with a cache by content.
 
 OPERATOR_MODULES=(core logging valkey-adapter k8s-adapter operator-app)
-OPERATOR_BASE_SUITE=sid # also fits a JDK unpacked from there
-OPERATOR_BASE_PACKAGES=(libc6 libgcc-s1 libstdc++6 zlib1g)
 
 # operator_sources: everything that decides what the operator's image holds.
 operator_sources() {
     local module
     (
         cd "$ROOT"
-        echo pom.xml
+        printf '%s\n' pom.xml LICENSE
         for module in "${OPERATOR_MODULES[@]}"; do
             echo "$module/pom.xml"
             [ ! -d "$module/src/main" ] || find "$module/src/main" -type f
         done
-        find deploy/image -type f
+        find deploy/image -maxdepth 1 -type f
     ) | LC_ALL=C sort
 }
 
@@ -30,9 +27,16 @@ operator_image_name() {
 
 # operator_folder: of the image of this checkout's sources.
 operator_folder() {
-    local hash file
-    hash=$(cd "$ROOT" && operator_sources | while read -r file; do printf '%s\n' "$file" && cat "$file"; done | sha256sum)
-    image_folder operator "$hash" "$(operator_image_name)" "$(cat "$JAVA_HOME/release")"
+    local hash
+    hash=$(cd "$ROOT" && { operator_sources | xargs -d '\n' sha256sum && cat "$JAVA_HOME/release" && operator_image_name; } | sha256sum)
+    echo "$CACHE/images/operator-${hash:0:16}"
+}
+
+# system_folder: of the layers with Debian and Java, which a change of the operator's sources leaves as they are.
+system_folder() {
+    local hash
+    hash=$(cat "$ROOT"/deploy/image/{common.sh,system.sh,modules} | sha256sum)
+    echo "$CACHE/images/system-${hash:0:16}"
 }
 
 # ensure_operator_image FOLDER: the one that operator_folder gave. Neither Maven nor anything else runs if the sources
@@ -46,34 +50,48 @@ ensure_operator_image() {
         return
     fi
     with_lock "$CACHE/operator.lock" 1800 make_operator_image "$folder"
-    step_done "$(operator_image_name), $(cat "$folder/note")"
+    step_done "$(operator_image_name)"
 }
 
 make_operator_image() {
-    local folder=$1 work base runtime
+    local folder=$1 work system beside compiled=yes
     [ ! -e "$folder/image.tar" ] || return 0
-    progress "compiling the operator"
-    build_operator
+    work=$(new_image_folder)
+    system=$(system_folder)
+    progress "compiling the operator, fetching Debian and Java"
+    ensure_system_layers "$system" &
+    beside=$!
+    (recipe_step operator amd64 "$work") || compiled=""
+    wait "$beside" && [ "$compiled" ] || exit 1 # they have said why
     [ "$(operator_folder)" = "$folder" ] ||
         die "the operator's sources were changed while they were compiled; try again"
-    progress "making the runtime"
-    base=$(image_folder base "$OPERATOR_BASE_SUITE" "${OPERATOR_BASE_PACKAGES[@]}")
-    runtime=$(image_folder runtime "$(cat "$JAVA_HOME/release" "$ROOT/deploy/image/modules")")
-    [ -d "$base" ] || make_base_layer "$base"
-    [ -d "$runtime" ] || make_runtime_layer "$runtime"
-    work=$(new_image_folder)
-    "$ROOT/deploy/image/layers.sh" "$ROOT" "$work" "$IMAGE_TIME"
+    cp -al "$system"/{base,runtime} "$work"
     progress "training run for the AOT cache"
-    make_aot_cache "$work" "$base" "$runtime"
-    progress "packing"
-    make_archive "$work" --name "$(operator_image_name)" --layer "$base" --layer "$runtime" --layer "$work/libraries" \
-        --layer "$work/operator" --user 65532:65532 --env MALLOC_ARENA_MAX=1 --env JAVA_HOME=/opt/java \
-        --entrypoint /opt/java/bin/java --entrypoint @/opt/valkey-operator/java.args
-    rm -rf "${work:?}/libraries" "$work/operator" "$work/root"
+    recipe_step train amd64 "$work"
+    recipe_step pack amd64 "$work" "$(operator_image_name)"
+    rm -rf "${work:?}"/{base,runtime,libraries,operator} "$folder"
     chmod 755 "$work"
-    rm -rf "$folder"
     mv "$work" "$folder"
     tidy_images
+}
+
+ensure_system_layers() {
+    local work
+    if [ ! -d "$1" ]; then
+        work=$(new_image_folder)
+        recipe_step system amd64 "$work"
+        mv "$work" "$1"
+    fi
+    touch "$1" # in use
+}
+
+# recipe_step STEP ARCHITECTURE FOLDER ARGUMENT...: runs a script of deploy/image, and shows only its warnings and errors.
+recipe_step() {
+    local log=$CACHE/log/image-$1-$2.log
+    mkdir -p "$CACHE/log"
+    "$ROOT/deploy/image/$1.sh" "${@:2}" >"$log" 2>&1 9>&- ||
+        die "deploy/image/$1.sh failed (see $log): $(sed 's/\x1b\[[0-9;]*m//g' "$log" | grep -m3 -E "^(\[ERROR\] .|E: |$1.sh: )")"
+    grep '^warning: ' "$log" >&2 || true
 }
 
 # tidy_images: every change of the sources makes an image of more than 100 MB, so the last five of each kind are kept.
@@ -81,7 +99,7 @@ make_operator_image() {
 tidy_images() {
     local kind
     find "$CACHE/images" -maxdepth 1 -name 'work.*' -mmin +60 -exec rm -rf {} +
-    for kind in operator base runtime pause valkey; do
+    for kind in operator system pause valkey; do
         find "$CACHE/images" -maxdepth 1 -name "$kind-*" -type d -printf '%T@ %p\n' | sort -rn | tail -n +6 |
             while read -r _ folder; do rm -rf "$folder"; done
     done
@@ -93,56 +111,18 @@ maven() {
         timeout --foreground 3600 mvn -B -ntp "$@" 9>&-)
 }
 
-build_operator() {
-    local log=$CACHE/log/maven.log
-    mkdir -p "$CACHE/log"
-    # Jars of an earlier build would stay in the folders that the image takes.
-    rm -rf "$ROOT/operator-app/target/lib" "$ROOT"/operator-app/target/*.jar
-    maven -q -pl operator-app -am package -Dmaven.test.skip=true -DskipUnitTests -Dspotless.check.skip=true >"$log" 2>&1 ||
-        die "the operator does not build (see $log): $(sed 's/\x1b\[[0-9;]*m//g' "$log" | grep '^\[ERROR\] .' | head -3)"
-}
-
-make_base_layer() {
-    local work
-    work=$(new_image_folder)
-    unpack_debian "$OPERATOR_BASE_SUITE" "$work" "${OPERATOR_BASE_PACKAGES[@]}"
-    mkdir -p "$work/etc" "$work/tmp" "$work/proc" "$work/dev"
-    chmod 1777 "$work/tmp"
-    echo 'operator:x:65532:65532::/tmp:/nonexistent' >"$work/etc/passwd"
-    echo 'operator:x:65532:' >"$work/etc/group"
-    rm -rf "$work"/usr/lib/x86_64-linux-gnu/gconv
-    chmod 755 "$work"
-    mv "$work" "$1"
-}
-
-# The JDK's own launcher finds its libraries beside itself; that it has no jmods folder does not matter.
-make_runtime_layer() {
-    local work
-    work=$(new_image_folder)
-    mkdir -p "$work/opt"
-    "$JAVA_HOME/bin/jlink" --add-modules "$(paste -sd, "$ROOT/deploy/image/modules")" --no-header-files \
-        --no-man-pages --output "$work/opt/java" >"$CACHE/log/jlink.log" 2>&1 ||
-        die "jlink failed: $(head -3 "$CACHE/log/jlink.log")"
-    find "$work" -exec touch -h -d "@$IMAGE_TIME" {} +
-    chmod 755 "$work"
-    mv "$work" "$1"
-}
-
-# make_aot_cache WORK BASE RUNTIME: adds the AOT cache, and the file that the entry point names, to WORK/operator.
-make_aot_cache() {
-    local work=$1 layer home=opt/valkey-operator
-    mkdir "$work/root"
-    for layer in "$2" "$3" "$work/libraries" "$work/operator"; do cp -al "$layer/." "$work/root/"; done
-    if unshare --mount --net "$ROOT/deploy/image/train.sh" "$work/root" >"$CACHE/log/aot.log" 2>&1; then
-        cp "$work/root/$home/operator.aot" "$work/operator/$home/"
-        echo "with an AOT cache" >"$work/note"
-    else
-        echo "without an AOT cache: the training run failed (see $CACHE/log/aot.log)" >"$work/note"
+# command_release [IMAGE]: finds or installs the tools of deploy/release/release.sh, and runs it. Only installing needs root.
+command_release() {
+    local image missing=()
+    image=${1-$(operator_image_name)}
+    "$ROOT/deploy/release/release.sh" --check "$image" "${@:2}"
+    is_there mvn || missing+=(maven)
+    is_there python3 || missing+=(python3)
+    if [ "$(id -u)" != 0 ]; then
+        find_jdk25 >/dev/null || missing+=("a JDK 25 (set JAVA_HOME)")
+        [ ${#missing[@]} = 0 ] || die "release: without root, these must be installed before: ${missing[*]}"
     fi
-    # The cache's own argument stands between the two, if there is a cache.
-    {
-        cat "$work/operator/$home/jvm.args"
-        [ ! -e "$work/operator/$home/operator.aot" ] || echo "-XX:AOTCache=/$home/operator.aot"
-        cat "$work/operator/$home/main.args"
-    } >"$work/operator/$home/java.args"
+    [ ${#missing[@]} = 0 ] || with_lock "$CACHE/apt.lock" 600 install_packages "${missing[@]}"
+    ensure_jdk25
+    "$ROOT/deploy/release/release.sh" "$image"
 }

@@ -1,0 +1,36 @@
+#!/bin/bash
+# operator.sh ARCHITECTURE FOLDER [--sbom]: compiles the operator, and makes the layers FOLDER/libraries, which seldom
+# changes, and FOLDER/operator. It needs Maven and JDK 25, and writes nothing into the checkout.
+# With --sbom, it also describes the libraries in FOLDER/libraries.cdx.json.
+# shellcheck source=deploy/image/common.sh
+. "$(dirname "${BASH_SOURCE[0]}")/common.sh"
+
+begin_step "$@"
+if [ "$ARCHITECTURE" = amd64 ]; then glide=linux-x86_64; else glide=linux-aarch_64; fi
+case ${3:-} in
+    "") goals=(package) ;;
+    --sbom) goals=(package org.cyclonedx:cyclonedx-maven-plugin:makeBom) ;;
+    *) fail "there is no option '$3'; allowed is --sbom" ;;
+esac
+
+ship_maven -pl operator-app -am "-Dglide.classifier=$glide" -Dmaven.test.skip=true "${goals[@]}"
+[ -z "${3:-}" ] || cp "$WORK/maven/operator-app/bom.json" "$TARGET/libraries.cdx.json"
+
+mkdir -p "$WORK"/{libraries,operator}/$OPERATOR_HOME/lib
+for jar in "$WORK"/maven/operator-app/{operator-app-*,lib/*}.jar; do
+    layer=libraries
+    [[ ${jar##*/} != @(valkey-operator|operator-app)-* ]] || layer=operator
+    install -m 644 "$jar" "$WORK/$layer/$OPERATOR_HOME/lib/"
+done
+home=$WORK/operator/$OPERATOR_HOME
+install -m 644 "$RECIPE/jvm.args" "$CHECKOUT/LICENSE" "$home"
+# The AOT cache is valid for exactly this class path, so it is spelt out and sorted.
+{
+    echo "-cp"
+    find "$WORK"/{libraries,operator} -name '*.jar' -printf "/$OPERATOR_HOME/lib/%f\n" | LC_ALL=C sort | paste -sd:
+    echo com.gomomento.valkey.operator.app.Main
+} >"$home/main.args"
+echo "-XX:AOTCache=/$OPERATOR_HOME/operator.aot" | cat "$home/jvm.args" - "$home/main.args" >"$home/java.args"
+set_times "$WORK"/{libraries,operator}
+rm -rf "${TARGET:?}"/{libraries,operator}
+mv "$WORK"/{libraries,operator} "$TARGET"

@@ -1,0 +1,92 @@
+#!/bin/bash
+# image-test.sh ARCHIVE [--cpu MODEL] [--like ARCHIVE] [--sbom FILE]: checks what an image of the operator holds, and starts it.
+#   --cpu   starts it under qemu on that CPU model
+#   --like  another archive, which must have the same files and settings
+#   --sbom  must list what the image holds
+set -euo pipefail
+# shellcheck source=test-harness/local/test/checks.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../local/test/checks.sh"
+# shellcheck source=test-harness/release/oci.sh
+. "$ROOT/test-harness/release/oci.sh"
+
+archive=$1
+shift
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+root=$work/root
+unpack_image "$archive" "$root"
+architecture=$(config_of "$archive" | jq -r .architecture)
+if [ "$architecture" = amd64 ]; then cpu=x86_64 glide=x86_64; else cpu=aarch64 glide=aarch_64; fi
+
+# packages FORMAT: asks the image's package database, as a scanner would.
+packages() {
+    dpkg-query --admindir="$root/var/lib/dpkg" --show --showformat="$1\n"
+}
+
+knows_packages() {
+    local name
+    for name in libc6 libstdc++6 zlib1g openjdk-25-jre-headless; do
+        packages "\${Package} \${Architecture} \${db:Status-Status}" | grep -xF "$name $architecture installed" || return 1
+    done
+}
+
+every_library_has_a_package() {
+    ! find "$root" -type f -name '*.so*' -printf '/%P\n' | grep -vxFf <(cat "$root"/var/lib/dpkg/info/*.list)
+}
+
+has_licences() {
+    local name
+    for name in $(packages "\${Package}"); do ls -L "$root/usr/share/doc/$name/copyright" || return 1; done
+    ls -L "$root"/{usr/share/common-licenses/LGPL-2.1,opt/java/legal/java.base/LICENSE,opt/valkey-operator/LICENSE}
+}
+
+has_its_glide() {
+    [[ $(cd "$root/opt/valkey-operator/lib" && echo valkey-glide-*) =~ ^valkey-glide-[0-9.]+-linux-$glide\.jar$ ]]
+}
+
+# starts [WORD...]: the training run uses both clients and GLIDE's native code. With AOTMode=on, a cache that does not fit is an error.
+starts() {
+    # shellcheck disable=SC2016 # the inner shell's parameters
+    JAVA_TOOL_OPTIONS="-XX:AOTMode=on -Dvalkey.operator.training=true" unshare --net \
+        bash -c 'ip link set lo up && . "$0" && exec_image "$@"' "$ROOT/test-harness/release/oci.sh" "$archive" "$root" "$@"
+}
+
+# description ARCHIVE ROOT: the names of Debian's files have versions, which may change between two builds.
+description() {
+    config_of "$1" | jq -S '{architecture, os} + (.config | {User, Entrypoint, Env: (.Env | sort)})'
+    (cd "$2" && find . -mindepth 1 -printf '%p %y %m %U\n' | sed -E 's/\.so[.0-9]*/.so/' | sort && cat opt/valkey-operator/java.args)
+}
+
+is_like() {
+    unpack_image "$1" "$work/other"
+    diff <(description "$archive" "$root") <(description "$1" "$work/other")
+}
+
+is_listed_in() {
+    local jar
+    diff <(packages "\${Package} \${Version}" | sort) \
+        <(jq -r '.components[] | select(.purl // "" | startswith("pkg:deb/")) | "\(.name) \(.version)"' "$1" | sort) || return 1
+    grep -F "JAVA_VERSION=$(jq '.components[] | select(.name == "openjdk") | .version' "$1")" "$root/opt/java/release" || return 1
+    for jar in "$root"/opt/valkey-operator/lib/*.jar; do
+        [[ ${jar##*/} = operator-app-* ]] || grep -F "$(sha256sum <"$jar" | cut -c1-64)" "$1" || { echo "no $jar" && return 1; }
+    done
+}
+
+check "the image for $architecture rests on Debian stable" grep -x "VERSION_CODENAME=$DEBIAN_STABLE" "$root/etc/os-release"
+check "its package database has glibc and Java" knows_packages
+check "every native library belongs to a package" every_library_has_a_package
+check "it has the licences" has_licences
+check "it has GLIDE for its architecture, and no other" has_its_glide
+emulator=()
+while [ $# -gt 0 ]; do
+    case $1 in
+        --cpu) emulator=(/qemu -cpu "$2") ;;
+        --like) check "it has the files and settings of the image that ./dev makes" is_like "$2" ;;
+        --sbom) check "its SBOM lists its packages, its Java and its jars" is_listed_in "$2" ;;
+        *) die "image-test: no option '$1'; there are --cpu, --like and --sbom" ;;
+    esac
+    shift 2
+done
+[ ${#emulator[@]} = 0 ] || cp "$(command -v "qemu-$cpu-static")" "$root/qemu"
+check "it starts with its AOT cache on ${emulator[2]:-this CPU}" starts "${emulator[@]}"
+finish

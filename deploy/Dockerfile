@@ -1,18 +1,15 @@
 # Builds the operator's image: docker build -f deploy/Dockerfile -t YOUR/IMAGE:TAG .
-# The steps are the scripts in deploy/image, which ./dev runs too. They run on the builder's own architecture, also with
-# --platform linux/amd64 or linux/arm64. A builder without BuildKit sets neither variable, and builds for its own architecture.
+# The steps are the scripts in deploy/image, which ./dev runs too. The image is for the builder's architecture, or for that of --platform.
 
-FROM --platform=${BUILDPLATFORM:-linux} docker.io/library/maven:3.9-eclipse-temurin-25 AS operator
-ARG TARGETARCH
+FROM docker.io/library/maven:3.9-eclipse-temurin-25 AS operator
 COPY . /src
-RUN /src/deploy/image/operator.sh "$TARGETARCH" /layers
+RUN /src/deploy/image/operator.sh "$(dpkg --print-architecture)" /layers
 
-FROM --platform=${BUILDPLATFORM:-linux} docker.io/library/debian:trixie-slim AS layers
-ARG TARGETARCH
+FROM docker.io/library/debian:trixie-slim AS layers
 COPY deploy/image /recipe
-RUN /recipe/system.sh "$TARGETARCH" /layers
+RUN /recipe/system.sh "$(dpkg --print-architecture)" /layers
 COPY --from=operator /layers /layers
-RUN /recipe/train.sh "$TARGETARCH" /layers
+RUN /recipe/train.sh "$(dpkg --print-architecture)" /layers
 
 FROM scratch
 COPY --from=layers /layers/base/ /

@@ -22,7 +22,7 @@ fail() {
 # begin_step ARCHITECTURE FOLDER: sets ARCHITECTURE, TARGET, and WORK, a folder that is removed at the end.
 begin_step() {
     [ $# -ge 2 ] || fail "usage: ${0##*/} amd64|arm64 FOLDER"
-    ARCHITECTURE=${1:-$(dpkg --print-architecture)}
+    ARCHITECTURE=$1
     [[ $ARCHITECTURE = @(amd64|arm64) ]] || fail "the architecture is '$ARCHITECTURE'; allowed are amd64 and arm64"
     mkdir -p "$2"
     TARGET=$(cd "$2" && pwd)

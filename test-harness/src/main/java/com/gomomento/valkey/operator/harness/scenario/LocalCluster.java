@@ -76,6 +76,11 @@ public record LocalCluster(
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 
+    /** The minor version of the API server: 33 for Kubernetes 1.33. */
+    public static int minorVersion(KubernetesClient client) {
+        return Integer.parseInt(client.getKubernetesVersion().getGitVersion().split("\\.", 3)[1]);
+    }
+
     /** The names of the nodes. */
     public List<String> nodes() {
         return IntStream.rangeClosed(1, containerdSockets.size())

@@ -24,9 +24,11 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeleteRecord;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.MarkPod;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatus;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
+import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ActionResult.AlreadyDone;
 import com.gomomento.valkey.operator.core.port.ActionResult.Applied;
 import com.gomomento.valkey.operator.core.port.ActionResult.Rejected;
+import com.gomomento.valkey.operator.harness.scenario.LocalCluster;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -298,11 +300,21 @@ class ActionsIT extends SharedBed {
                 .isEqualTo(new AlreadyDone());
         assertThat(cluster.pod(member).uid()).isEqualTo(before.uid());
 
-        assertThat(cluster.resize(new ResizePod(cluster.pod(member), "250m", "64Ti")))
-                .isInstanceOfSatisfying(
-                        Rejected.class,
-                        refusal -> assertThat(refusal.reason()).contains("enough allocatable resources: memory"));
-        assertThat(cluster.sizing(member)).contains(new PodView.Sizing(more, more, Optional.empty()));
+        ActionResult tooLarge = cluster.resize(new ResizePod(cluster.pod(member), "250m", "64Ti"));
+        if (LocalCluster.minorVersion(bed.admin()) >= 36) {
+            assertThat(tooLarge)
+                    .isInstanceOfSatisfying(
+                            Rejected.class,
+                            refusal -> assertThat(refusal.reason()).contains("enough allocatable resources: memory"));
+            assertThat(cluster.sizing(member)).contains(new PodView.Sizing(more, more, Optional.empty()));
+        } else {
+            // Older API servers take any size, and the kubelet refuses it.
+            assertThat(tooLarge).isEqualTo(new Applied());
+            TestCluster.eventually(
+                    "the kubelet refuses",
+                    () -> cluster.sizing(member).toString().contains("enough capacity: memory"));
+            assertThat(cluster.sizing(member).orElseThrow().inForce()).isEqualTo(more);
+        }
 
         PodView last = cluster.pod(member);
         bed.deletePod(cluster, member);

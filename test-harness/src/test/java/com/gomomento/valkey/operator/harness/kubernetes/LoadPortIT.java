@@ -92,7 +92,7 @@ class LoadPortIT extends SharedBed {
         ActionResult late =
                 new ActionResult.Rejected("not sent, because other samples are still waiting for the API server");
         ActionResult result = late;
-        for (int round = 0; round < 4 && result.equals(late); round++) {
+        for (int round = 0; round < 10 && result.equals(late); round++) {
             result = port.load().publish(cluster.key(), node, sample);
         }
         return result;

@@ -127,7 +127,9 @@ class WatchesIT {
 
         ClusterKey late = new ClusterKey(bed.namespace(), "late");
         TestCluster.eventually("what was missed is known", () -> port.clusters().contains(late));
-        assertThat(port.clusters()).doesNotContain(cluster.key());
+        // Objects are taken in one by one, and what the list lacks goes at its end.
+        TestCluster.eventually(
+                "what is gone is forgotten", () -> !port.clusters().contains(cluster.key()));
         bed.eventuallyWoken("late: object updated"::equals);
         gateway.expireHistory(false);
         bed.cluster(port, "later");

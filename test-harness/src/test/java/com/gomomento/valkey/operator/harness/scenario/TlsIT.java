@@ -142,8 +142,7 @@ class TlsIT {
         assertThat(scenario.history().podNames()).hasSize(1);
     }
 
-    private static void awaitServed(
-            Scenario scenario, ValkeyClusterHandle cluster, TlsFiles files, String authorities) {
+    static void awaitServed(Scenario scenario, ValkeyClusterHandle cluster, TlsFiles files, String authorities) {
         for (String pod : cluster.podNames()) {
             Patience.until(LIMIT, pod + " to show the new certificate", () -> {
                 try (RespConnection fresh = RespConnection.open(

@@ -1,0 +1,120 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * One secured cluster goes through all that depends on the version of Kubernetes: the installation, mounted users and
+ * certificates, a resize, a failover and a drain. It runs on each version that is tested.
+ */
+@ScenarioTest
+@MainScenario
+@DisturbsOperator
+class TourIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final String SECRET = "shop-tls";
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aSecuredClusterLosesNoWrite(Scenario scenario, @TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        String host = "shop." + scenario.namespace() + ".svc.cluster.local";
+        Authority authority = Authority.root(folder);
+        TlsFiles first = authority.issue(host, YEAR);
+        scenario.secret(SECRET, first.data(""));
+        Door tester = Door.TESTER.over(Authority.trusting(first.authorities()));
+        Door leaver = tester.as("leaver", "password of a former colleague");
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 2, 1));
+        spec.put("tls", Map.of("secretRef", SECRET));
+        spec.put("acl", List.of(tester.binding(scenario.fullRole(), "*"), leaver.binding(scenario.fullRole(), "*")));
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(spec).through(tester);
+        scenario.check(cluster).settled(LIMIT);
+        assertThat(cluster.addresses()).allMatch(leaver::opens).noneMatch(Door.TESTER::opens);
+        Canaries canaries = cluster.writeCanaries();
+
+        try (Writer writer = cluster.startWriter()) {
+            cluster.patch(Map.of("acl", List.of(tester.binding(scenario.fullRole(), "*"))));
+            scenario.check(cluster).settled(LIMIT);
+            assertThat(cluster.addresses()).noneMatch(leaver::opens);
+
+            TlsFiles renewed = authority.issue(host, YEAR);
+            scenario.secret(SECRET, renewed.data(""));
+            TlsIT.awaitServed(scenario, cluster, renewed, renewed.authorities());
+
+            addMemory(scenario, cluster);
+
+            Pod primary = cluster.member(0, true);
+            writer.excuse(primary);
+            scenario.faults().kill(primary);
+            scenario.check(cluster).replaced(primary, LIMIT);
+
+            drain(scenario, cluster, cluster.member(1, true).getSpec().getNodeName());
+            writer.stop();
+            writer.assertNothingLost();
+        }
+        canaries.assertAll();
+    }
+
+    /** Kubernetes resizes running pods since 1.33. Before that, the change becomes a rolling update. */
+    private static void addMemory(Scenario scenario, ValkeyClusterHandle cluster) {
+        Set<String> before = cluster.podNames();
+        boolean inPlace = LocalCluster.minorVersion(scenario.bench().client()) >= 33;
+        Quantity wanted = new Quantity("128Mi");
+        scenario.change(ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("resources", Map.of("memory", "128Mi")));
+        Patience.until(
+                LIMIT,
+                "each pod to have " + wanted,
+                () -> cluster.livePods().stream()
+                        .allMatch(pod -> wanted.equals(inPlace ? Servers.memoryInForce(pod) : memoryLimit(pod))));
+        scenario.check(cluster).settled(LIMIT);
+        if (inPlace) {
+            assertThat(cluster.podNames()).isEqualTo(before);
+        } else {
+            assertThat(cluster.podNames()).doesNotContainAnyElementsOf(before);
+        }
+    }
+
+    private static Quantity memoryLimit(Pod pod) {
+        return pod.getSpec()
+                .getContainers()
+                .getFirst()
+                .getResources()
+                .getLimits()
+                .getOrDefault("memory", new Quantity("0"));
+    }
+
+    private static void drain(Scenario scenario, ValkeyClusterHandle cluster, String node) {
+        try {
+            scenario.bench()
+                    .kubectl()
+                    .run(
+                            "drain",
+                            node,
+                            "--pod-selector=app.kubernetes.io/instance=shop",
+                            "--delete-emptydir-data",
+                            "--timeout=170s");
+            scenario.check(cluster).settled(LIMIT);
+            assertThat(cluster.livePods())
+                    .noneMatch(pod -> pod.getSpec().getNodeName().equals(node));
+        } finally {
+            scenario.faults().cordon(node, false);
+        }
+    }
+}

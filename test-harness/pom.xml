@@ -56,7 +56,7 @@
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.config.strategy = fixed
-                  junit.jupiter.execution.parallel.config.fixed.parallelism = 3
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 4
                   junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
                 </configurationParameters>
               </properties>
@@ -96,13 +96,38 @@
                     <exclude>**/kubernetes/*IT.java</exclude>
                     <exclude>**/conformance/*IT.java</exclude>
                   </excludes>
-                  <excludedGroups>disturbs-operator</excludedGroups>
+                  <excludedGroups>main,disturbs-operator</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>main</id>
+                <configuration>
+                  <groups>main</groups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>tour</id>
+                <configuration>
+                  <includes>
+                    <include>**/TourIT.java</include>
+                  </includes>
                 </configuration>
               </execution>
               <execution>
                 <id>disturbances</id>
                 <configuration>
                   <groups>disturbs-operator</groups>
+                  <excludedGroups>main,disturbs-kubernetes</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <id>outages</id>
+                <configuration>
+                  <groups>disturbs-kubernetes</groups>
+                  <excludedGroups>main</excludedGroups>
+                  <excludes>
+                    <exclude>**/TourIT.java</exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>

@@ -36,6 +36,10 @@ EOF
 }
 
 start_api_server() {
+    local gates=()
+    if kubernetes_is_at_least 34 && ! kubernetes_is_at_least 36; then
+        gates=(--feature-gates=MutatingAdmissionPolicy=true --runtime-config=admissionregistration.k8s.io/v1beta1=true)
+    fi
     daemon etcd "$BIN/etcd" --data-dir "$STATE/etcd" --unsafe-no-fsync --log-level warn \
         --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379 \
         --listen-peer-urls http://127.0.0.1:2380
@@ -46,7 +50,7 @@ start_api_server() {
         --service-account-key-file="$KEEP/service-accounts.key" \
         --service-account-signing-key-file="$KEEP/service-accounts.key" \
         --token-auth-file="$KEEP/tokens.csv" --authorization-mode=Node,RBAC \
-        --enable-admission-plugins=NodeRestriction --allow-privileged=true \
+        --enable-admission-plugins=NodeRestriction --allow-privileged=true "${gates[@]}" \
         --service-cluster-ip-range="$SERVICE_NETWORK" --kubelet-preferred-address-types=InternalIP \
         --audit-policy-file="$STATE/audit-policy.yaml" --audit-log-path="$STATE/log/audit.jsonl" --audit-log-maxsize=100
 }

@@ -124,6 +124,6 @@ if ! process_of "$NODE-kubelet" >/dev/null; then
     write_kubelet_config
     wait_for 180 "the API server, for $NODE" api_is_ready
     daemon "$NODE-kubelet" "$BIN/kubelet" --config="$HOME_FOLDER/kubelet.yaml" --kubeconfig="$KEEP/$NODE.kubeconfig" \
-        --cert-dir="$HOME_FOLDER/certificates" --hostname-override="$NODE" --node-ip="$ADDRESS" \
+        --housekeeping-interval=1m --cert-dir="$HOME_FOLDER/certificates" --hostname-override="$NODE" --node-ip="$ADDRESS" \
         --node-labels="topology.kubernetes.io/zone=${ZONES[INDEX - 1]},topology.kubernetes.io/region=local"
 fi

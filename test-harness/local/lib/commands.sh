@@ -54,14 +54,14 @@ command_up() {
         shift
     done
     choose_kubernetes "$version"
-    if [ $what = bare ]; then
+    if [ "$what" = bare ]; then
         prepare_parts bare
         with_instance 900 start_kubernetes "${ARCHIVES[@]}"
         return
     fi
     prepare_parts operator
     with_instance 900 bring_up
-    if [ $what = monitoring ]; then
+    if [ "$what" = monitoring ]; then
         ensure_prometheus
         build_monitor kube-state-metrics k8s.io/kube-state-metrics/v2
         with_instance 900 start_monitoring

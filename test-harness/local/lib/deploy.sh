@@ -31,12 +31,20 @@ install_operator() {
         note_use "$archive"
         result="running, the new image"
     fi
-    if ! kube -n "$OPERATOR_NAMESPACE" rollout status "$OPERATOR_DEPLOYMENT" --timeout=45s >/dev/null 2>&1; then
+    if ! (wait_for 120 "the operator" operator_runs) 2>/dev/null; then
         say "$(kube -n "$OPERATOR_NAMESPACE" get pods 2>&1)"
         kube -n "$OPERATOR_NAMESPACE" logs "$OPERATOR_DEPLOYMENT" --tail=20 || true
-        die "the operator was not up within 45 s; its pods and last lines are above"
+        die "the operator was not up within 120 s; its pods and last lines are above"
     fi
     step_done "$result"
+}
+
+# operator_runs: only pods of the newest template are left. "kubectl rollout status" would also wait for minReadySeconds after a
+# first install, in which the sample can form already.
+operator_runs() {
+    kube -n "$OPERATOR_NAMESPACE" get "$OPERATOR_DEPLOYMENT" -o json |
+        jq -e '.metadata.generation == .status.observedGeneration and
+            ([.status | .replicas, .updatedReplicas, .readyReplicas] | unique) == [.spec.replicas]'
 }
 
 # sample_state: "NAMESPACE/NAME STATE MESSAGE..." of the sample's cluster.

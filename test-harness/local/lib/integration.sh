@@ -1,46 +1,55 @@
 # shellcheck shell=bash
-# Integration tests (*IT). They run in three groups. The last two wait most of the time, so they run beside each other:
+# Integration tests (*IT). They run in groups, and test-harness/pom.xml says which test belongs to which:
 #
 #   servers       needs server processes and no Kubernetes
-#   scenarios     runs in instance NAME-test: first parts of the operator alone, then scenarios, several at a time
-#   disturbances  runs in instance NAME-faults: scenarios that harm what all of them share, one at a time
+#   parts         parts of the operator alone, on a Kubernetes without an operator
+#   tour          what depends on the version of Kubernetes
+#   main          the main scenarios, several at a time
+#   scenarios     the other scenarios that can run beside each other
+#   disturbances  scenarios that harm the operator, one at a time
+#   outages       scenarios that harm Kubernetes, one at a time
 #
-# test-harness/pom.xml says which test belongs to which group. Both instances are fresh, belong to the tests alone, and are
-# ended afterwards, whatever the result.
+# Each group gets a fresh instance that belongs to the tests alone, and is ended afterwards, whatever the result.
 
-# test_it [TEST]...: runs all groups, or only the named tests in one instance.
-test_it() {
-    local test name=$NAME status=0 results
+# prepare_integration_tests: makes images and Kubernetes while it compiles.
+prepare_integration_tests() {
+    local beside
+    choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
+    prepare_parts operator &
+    beside=$!
+    compile_integration_tests
+    wait "$beside" || exit 1 # it has said why
+}
+
+# test_group GROUP [KUBERNETES]: after prepare_integration_tests. Its instance is NAME-GROUP.
+test_group() {
+    choose_kubernetes "${2:-${VALKEY_OPERATOR_KUBERNETES:-}}"
+    use_instance "${NAME:0:7}-$1"
+    prepare_parts operator
+    maven_tests "$1" "$1${2:+-$2}"
+    with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
+}
+
+# test_named TEST...: only these, in the instance NAME-test.
+test_named() {
+    local test reruns=()
     for test in "$@"; do
         [ "$(find "$ROOT/test-harness/src/test" -name "${test%%#*}.java")" ] ||
             die "test it: no test '$test'; they are the classes in test-harness/src/test"
     done
-    choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
-    use_instance "$name-test"
-    # Comes first, because making the operator's image replaces classes that running tests would be reading.
-    prepare_images "$(operator_folder)"
-    compile_integration_tests
-    # Starts before Kubernetes is there: the first build of Kubernetes takes minutes.
-    [ $# -gt 0 ] || start_lane servers in_turn test_servers
+    use_instance "$NAME-test"
+    prepare_integration_tests
     prepare_parts operator
-    if [ $# -gt 0 ]; then
-        with_instance 3600 in_kubernetes test_named "$@"
-        return
-    fi
-    # These tests give servers a second to answer, which two Kubernetes on two cores don't leave them.
-    await_lanes || status=1
-    results=("${LANE_RESULTS[@]}")
-    start_lane scenarios with_instance 3600 in_kubernetes test_executions parts scenarios
-    use_instance "$name-faults"
-    start_lane disturbances with_instance 3600 in_kubernetes test_executions disturbances
-    await_lanes || status=1
-    printf '%s\n' "${results[@]}" "${LANE_RESULTS[@]}"
-    return "$status"
+    # Soak fails for a reason that its second run need not meet, because it is random.
+    [ "$*" != Soak ] || reruns=(-Dit.reruns=0)
+    maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false "${reruns[@]}"
+    with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
 }
 
 # compile_integration_tests: compiles and fetches all that the groups need, because Maven can't reach anything from inside a
 # cluster's network.
 compile_integration_tests() {
+    ensure_packages gcc gcc libc6-dev # for a module of the servers
     step "Compile the integration tests"
     maven -q -P it -DskipUnitTests -DskipITs -pl test-harness -am test-compile \
         failsafe:integration-test failsafe:verify
@@ -51,20 +60,20 @@ compile_integration_tests() {
     step_done
 }
 
-# maven_tests EXECUTION ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml. It
+# maven_tests EXECUTION REPORTS ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml. It
 # compiles nothing. The phase "compile" is there all the same, because Maven otherwise looks for jars of the other modules.
 maven_tests() {
-    local execution=$1
-    shift
-    MAVEN_TESTS=("$ROOT/dev" maven -o -P it -pl test-harness -am -Dmaven.main.skip -Dmaven.resources.skip
-        -Dspotless.check.skip -Denforcer.skip "-Dit.execution=$execution" "$@" compile
+    local execution=$1 reports=$2
+    shift 2
+    MAVEN_TESTS=(env "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$ROOT/dev" maven -o -P it -pl test-harness -am -Dmaven.main.skip -Dmaven.resources.skip
+        -Dspotless.check.skip -Denforcer.skip "-Dit.execution=$reports" "$@" compile
         "failsafe:integration-test@$execution" "failsafe:verify@$execution")
 }
 
 # test_servers: in a network with nothing but a loopback, on which each test draws its own addresses.
 test_servers() {
     export_server_roots
-    maven_tests servers
+    maven_tests servers servers
     # shellcheck disable=SC2016 # the inner shell's parameters
     unshare --net sh -c 'ip link set lo up && exec "$@"' sh "${MAVEN_TESTS[@]}"
 }
@@ -74,27 +83,9 @@ in_kubernetes() {
     trap 'with_status stop_instance' EXIT
     clear_instance
     start_kubernetes "${ARCHIVES[@]}"
-    if [ -e "$ROOT/deploy/crds" ]; then install_crds; fi
+    install_crds
     export_facts
-    "$@"
-}
-
-# test_executions EXECUTION...: runs each of them, also after one that failed.
-test_executions() {
-    local execution broken=()
-    for execution in "$@"; do
-        maven_tests "$execution"
-        run_inside "${MAVEN_TESTS[@]}" || broken+=("$execution")
-    done
-    [ ${#broken[@]} -eq 0 ] || die "tests failed: ${broken[*]}"
-}
-
-test_named() {
-    local reruns=()
-    # Soak fails for a reason that its second run need not meet, because it is random.
-    [ "$*" != Soak ] || reruns=(-Dit.reruns=0)
-    maven_tests named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false "${reruns[@]}"
-    run_inside "${MAVEN_TESTS[@]}"
+    in_processor_group "$ID/tests" "$@" # so that the tests get their share beside the pods
 }
 
 # export_facts: what integration tests are told about the instance that they run in.

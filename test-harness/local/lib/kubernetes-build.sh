@@ -46,7 +46,7 @@ build_kubernetes() {
 
 # count_packages: how many there are in all, and how many of them Go's cache does not have.
 count_packages() {
-    cd "$LOCAL/kubernetes"
+    cd "$LOCAL/kubernetes" || exit
     "$GO" list "${GO_BUILD_FLAGS[@]}" -deps -f '{{.Stale}} {{.StaleReason}}' "${GO_PACKAGES[@]}" \
         2>"$CACHE/log/go-list.log" |
         awk '/^true/ && !/available in build cache/ { left++ } END { print NR, left + 0 }'

@@ -12,19 +12,19 @@ NEWEST_KUBERNETES=1.37.2
 
 # choose_kubernetes [VERSION]: sets KUBERNETES_VERSION. VERSION is written as 1.30, v1.30.3 or "newest".
 choose_kubernetes() {
-    local wanted=${1:-} version known=("${READY_MADE_KUBERNETES[@]}" "$NEWEST_KUBERNETES")
-    if [ -z "$wanted" ]; then
-        wanted=newest
-        if has_conda; then wanted=${READY_MADE_KUBERNETES[-1]}; fi
+    local asked=${1:-} version known=("${READY_MADE_KUBERNETES[@]}" "$NEWEST_KUBERNETES")
+    if [ -z "$asked" ]; then
+        asked=newest
+        if has_conda; then asked=${READY_MADE_KUBERNETES[-1]}; fi
     fi
-    [ "$wanted" != newest ] || wanted=$NEWEST_KUBERNETES
+    [ "$asked" != newest ] || asked=$NEWEST_KUBERNETES
     for version in "${known[@]}"; do
-        if [ "${wanted#v}" = "$version" ] || [ "${wanted#v}" = "${version%.*}" ]; then
+        if [ "${asked#v}" = "$version" ] || [ "${asked#v}" = "${version%.*}" ]; then
             KUBERNETES_VERSION=$version
             return
         fi
     done
-    die "--kubernetes '$wanted' is not known; allowed are ${known[*]%.*} and newest"
+    die "--kubernetes '$asked' is not known; allowed are ${known[*]%.*} and newest"
 }
 
 # use_running_kubernetes: sets BIN to what the running instance was started from, whatever this checkout has by now.

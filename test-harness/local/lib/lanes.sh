@@ -5,7 +5,7 @@
 LANES=()         # names, in the order of their start
 LANE_GROUPS=()   # the process group of each, empty once the lane has ended
 LANE_PRINTERS=() # what puts the names before the lines
-LANE_FOLDER=""   # pipes to the printers, and how long each lane took
+LANE_FOLDER=""   # pipes to the printers
 
 # start_lane NAME COMMAND...: only where errexit is in force, so that the lane, too, ends at its first failure.
 start_lane() {
@@ -25,32 +25,24 @@ start_lane_with() {
     set -m # gives the lane and its printer a process group each
     sed -u "s/^/$prefix/" <"$pipe" &
     LANE_PRINTERS+=($!)
-    in_lane "$name" "$@" >"$pipe" 2>&1 </dev/null &
+    in_lane "$@" >"$pipe" 2>&1 </dev/null &
     LANES+=("$name")
     LANE_GROUPS+=($!)
     set +m
 }
 
 in_lane() {
-    local note=$LANE_FOLDER/$1.seconds start
-    shift
     LANES=() LANE_GROUPS=() LANE_PRINTERS=() LANE_FOLDER=""
-    start=$(now_ms)
-    # shellcheck disable=SC2064 # the values of now
-    trap "seconds_since $start >'$note'" EXIT
-    ("$@") # a shell of its own, which may have its own EXIT trap
+    trap - EXIT
+    "$@"
 }
 
-# await_lanes: waits until every lane has ended by itself. Sets LANE_RESULTS to a line for each, and fails if one of them did.
+# await_lanes: waits until every lane has ended by itself. Fails if one of them did.
 await_lanes() {
-    local i result failed=0
-    LANE_RESULTS=()
+    local i failed=0
     for i in "${!LANES[@]}"; do
-        result=passed
-        wait "${LANE_GROUPS[i]}" || result=FAILED
-        [ $result = passed ] || failed=$((failed + 1))
+        wait "${LANE_GROUPS[i]}" || failed=$((failed + 1))
         LANE_GROUPS[i]=""
-        LANE_RESULTS+=("$(printf '%-13s %s %8s s' "${LANES[i]}" $result "$(cat "$LANE_FOLDER/${LANES[i]}.seconds")")")
     done
     wait "${LANE_PRINTERS[@]}"
     rm -rf "$LANE_FOLDER"

@@ -12,8 +12,8 @@ socat socat
 /bin/busybox busybox-static
 openssl openssl
 curl curl
-gcc gcc
 nft nftables
+ps procps
 python3 python3
 jq jq
 mvn maven
@@ -49,6 +49,11 @@ install_packages() {
     DEBIAN_FRONTEND=noninteractive timeout --foreground 1200 \
         apt-get install -y --no-install-recommends -o DPkg::Lock::Timeout=300 "$@" >>"$log" 2>&1 9>&- ||
         die "apt-get install $* failed: $(grep -m1 '^E:' "$log") (all of it: $log)"
+}
+
+# ensure_packages THING PACKAGE...: installs the packages unless THING is there.
+ensure_packages() {
+    is_there "$1" || with_lock "$CACHE/apt.lock" 600 install_packages "${@:2}"
 }
 
 # ensure_tools: installs what is missing of TOOL_PACKAGES.

@@ -30,11 +30,12 @@ process_of() {
 }
 
 # daemon NAME COMMAND...: starts a process that outlives ./dev. It must not inherit ./dev's lock, terminal or proxies.
+# A small machine lacks processors sooner than memory, so Go collects its garbage less often than usual.
 daemon() {
     local name=$1
     shift
     mkdir -p "$STATE/tmp"
-    env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY TMPDIR="$STATE/tmp" setsid "$@" \
+    env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY TMPDIR="$STATE/tmp" GOGC=300 setsid "$@" \
         >>"$STATE/log/$name.log" 2>&1 </dev/null 9>&- &
     record_process "$name" $!
 }
@@ -74,6 +75,32 @@ make_cgroups() {
 give_processor_time() {
     if [ -e "$1/cpu.shares" ]; then echo 8192 >"$1/cpu.shares"; fi
     if [ -e "$1/cpu.weight" ]; then echo 800 >"$1/cpu.weight"; fi
+}
+
+# processor_hierarchy: the one that divides processor time.
+processor_hierarchy() {
+    if is_cgroup_v2; then echo /sys/fs/cgroup; else echo /sys/fs/cgroup/cpu; fi
+}
+
+# in_processor_group GROUP COMMAND...: "nice" would not do, because the kernel first divides time among groups and sessions.
+in_processor_group() {
+    local group
+    group=$(processor_hierarchy)/$1
+    mkdir -p "$group"
+    (
+        echo $BASHPID >"$group/cgroup.procs"
+        "${@:2}"
+    )
+}
+
+# at_low_priority COMMAND...: it gets only the processor time that nobody else wants.
+at_low_priority() {
+    local name=valkey-operator.idle-$BASHPID group
+    group=$(processor_hierarchy)/$name
+    mkdir -p "$group"
+    if [ -e "$group/cpu.idle" ]; then echo 1 >"$group/cpu.idle"; fi
+    in_processor_group "$name" "$@"
+    rmdir "$group" || true
 }
 
 # Version 2: a group has only the controllers that its parent hands down.

@@ -1,75 +1,112 @@
 # shellcheck shell=bash
-# ./dev test: the tiers, each of which can be run alone, and a line for each in the end.
-#
-#   shell   shellcheck over every shell script, and promtool over the alert rules
-#   quick   the whole Maven build with its unit tests, and whether its null check refuses anything
-#   local   ./dev itself: starts, kills, ends instances and looks for what is left
-#   it      integration tests (*IT) on the real Kubernetes, in an instance of their own
-#
-# Three more are run only when they are asked for:
-#
-#   mutation  changes core's code in small ways and looks whether a unit test fails
-#   soak      random wishes and faults on the real Kubernetes, for as long as one likes
-#   release   makes a release, and installs it with Helm, kubectl and kustomize
+# ./dev test: its tiers, which parts each of them runs, and what may run beside what. docs/dev/TESTING.md says what they check.
 
-ALL_TIERS=(shell quick local it)
-OTHER_TIERS=(mutation soak release)
+TIERS=(main rest all shell quick sim api image local it mutation soak release)
+# Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
+OLDER_KUBERNETES=(1.30 1.33)
 
-# command_test [TIER]: all of them without one. After "it" may stand the names of integration tests, to run only
-# those; after "soak" --minutes and --seed.
+# command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
+# "soak" --minutes and --seed.
 command_test() {
-    local tier=${1:-all} passed
+    local tier start passed
+    if [ "${1:-}" = --kubernetes ]; then
+        [ "${2:-}" ] || die "test: --kubernetes needs a version, such as 1.30"
+        choose_kubernetes "$2"
+        export VALKEY_OPERATOR_KUBERNETES=$KUBERNETES_VERSION
+        shift 2
+    fi
+    tier=${1:-main}
     [ $# -lt 2 ] || [ "$1" = it ] || [ "$1" = soak ] || die "test: '$2' after '$1': only 'it' takes names of tests"
     shift || true
-    [[ " all ${ALL_TIERS[*]} ${OTHER_TIERS[*]} " == *" $tier "* ]] ||
-        die "test: no tier '$tier'; there are all, ${ALL_TIERS[*]}, and ${OTHER_TIERS[*]}"
+    [[ " ${TIERS[*]} " == *" $tier "* ]] || die "test: no tier '$tier'; there are ${TIERS[*]}"
+    case $tier$# in
+        rest0 | all0 | it0 | local0)
+            has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
+            ;;
+    esac
     require_debian_root
     ensure_tools
     ensure_jdk25
-    RESULTS=()
-    if [ "$tier" = all ]; then run_all_tiers; else run_tier "$tier" "$@"; fi
-    printf '\n'
-    printf '%s\n' "${RESULTS[@]}"
-    passed=$(printf '%s\n' "${RESULTS[@]}" | grep -c ' passed ') || true
-    printf '%d passed, %d failed\n' "$passed" $((${#RESULTS[@]} - passed))
-    [ "$passed" = ${#RESULTS[@]} ]
-}
-
-# run_all_tiers: Kubernetes is built beside the tiers that don't need it. "local" and "it" run beside each other, because both
-# wait most of the time and have instances of their own. But "local" takes turns with the servers' tests of "it".
-run_all_tiers() {
-    local start
-    start_lane kubernetes ensure_kubernetes
-    run_tier shell
-    run_tier quick
+    RESULTS=$(mktemp)
     start=$(now_ms)
-    say "== test local and it"
-    start_lane local local_in_turn
-    start_lane_with "" it "$ROOT/dev" --name "$NAME" test-tier it
-    await_lanes || true # the results say which failed
+    case $tier$# in
+        main0) run_main ;;
+        rest0) run_rest ;;
+        all0)
+            run_main
+            run_rest
+            ;;
+        it0)
+            run_part compile
+            run_main_scenarios
+            run_part servers
+            run_other_scenarios
+            ;;
+        *) run_part "$tier" "$@" ;;
+    esac
     report_tests "$start"
-    RESULTS+=("${LANE_RESULTS[@]}")
+    printf '\n%s\n' "$(cat "$RESULTS")"
+    passed=$(grep -c ' passed ' "$RESULTS") || true
+    set -- "$(wc -l <"$RESULTS")"
+    rm "$RESULTS"
+    printf 'in all: %s s\n%d passed, %d failed\n' "$(seconds_since "$start")" "$passed" $(($1 - passed))
+    [ "$passed" = "$1" ]
 }
 
-# local_in_turn: waits for Kubernetes before it takes its turn, so that the servers' tests can run while Kubernetes is built.
-local_in_turn() {
-    ensure_kubernetes
-    in_turn "$ROOT/dev" --name "$NAME" test-tier local
+run_main() {
+    start_lane quick run_part quick
+    start_lane shell run_parts images shell
+    await_lanes
+    run_part compile
+    run_main_scenarios
 }
 
-# in_turn COMMAND...: waits until no other command runs in turn. For what keeps a processor busy beside two instances.
-in_turn() {
-    with_lock "$STATES/turn.lock" 3600 "$@"
+run_main_scenarios() {
+    start_lane main run_part group main
+    start_lane tour run_part group tour
+    await_lanes
 }
 
-# run_tier TIER [TEST]...: in a process of its own: a tier that fails must end itself, and nothing else.
-run_tier() {
-    local tier=$1 result=passed start
+# The simulator only computes, so it takes the time that the others leave.
+run_rest() {
+    run_part compile
+    start_lane sim at_low_priority run_part sim
+    start_lane_with "" others run_rest_on_real_parts
+    await_lanes
+}
+
+run_rest_on_real_parts() {
+    # The servers' tests give a server a second to answer, which several Kubernetes on two cores don't leave it.
+    start_lane servers run_part servers
+    start_lane image at_low_priority run_parts api image
+    await_lanes
+    start_lane local run_part local
+    run_other_scenarios
+}
+
+run_other_scenarios() {
+    local group
+    for group in scenarios disturbances outages; do start_lane $group run_part group $group; done
+    start_lane parts run_parts "group parts" "${OLDER_KUBERNETES[@]/#/group tour }"
+    await_lanes
+}
+
+# run_parts "PART ARGUMENT..."...: one after the other.
+run_parts() {
+    local part words
+    for part in "$@"; do
+        read -ra words <<<"$part"
+        run_part "${words[@]}"
+    done
+}
+
+# run_part PART ARGUMENT...: notes its result. It runs in a process of its own, so that a part that fails ends nothing else.
+run_part() {
+    local result=passed start name=${*#group}
     start=$(now_ms)
-    say "== test $tier"
-    "$ROOT/dev" --name "$NAME" test-tier "$@" || result=FAILED
-    report_tests "$start"
-    RESULTS+=("$(printf '%-13s %s %8s s' "$tier" $result "$(seconds_since "$start")")")
+    say "== test ${name# }"
+    "$ROOT/dev" --name "$NAME" test-part "$@" || result=FAILED
+    printf '%-13s %s %8s s\n' "${name# }" $result "$(seconds_since "$start")" >>"$RESULTS"
 }
 
 # report_tests START: prints the slowest and the flaky tests of those that ran since START, in milliseconds. A report that can't
@@ -78,22 +115,37 @@ report_tests() {
     "$LOCAL/test-report.py" "$(($1 / 1000))" "$ROOT"/*/target "$ROOT"/*/*/target || say "  no report of the slowest tests"
 }
 
-# command_test_tier TIER [TEST]...: one tier, in this process.
-command_test_tier() {
-    local tier=$1
+# command_test_part PART ARGUMENT...: one part, in this process.
+command_test_part() {
+    local part=$1
     shift
     ensure_jdk25
-    case $tier in
+    case $part in
         shell)
             test_shell
             test_rules
+            test_chart
+            test_workflows
             ;;
         quick)
-            maven verify
+            maven verify -DexcludedGroups=long
             "$ROOT/test-harness/canary/check.sh"
             ;;
+        sim) maven -pl test-harness/sim -am test -Dgroups=long ;;
+        api) "$ROOT/test-harness/api/check.sh" ;;
+        image)
+            test_image
+            test_dockerfile
+            ;;
+        images)
+            choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
+            prepare_parts operator
+            ;;
+        compile) prepare_integration_tests ;;
+        servers) test_servers ;;
+        group) test_group "$@" ;;
+        it) test_named "$@" ;;
         local) test_local ;;
-        it) test_it "$@" ;;
         release) test_release ;;
         mutation) test_mutation ;;
         soak) test_soak "$@" ;;
@@ -109,7 +161,7 @@ shell_scripts() {
 
 test_shell() {
     local scripts
-    is_there shellcheck || with_lock "$CACHE/apt.lock" 600 install_packages shellcheck
+    ensure_packages shellcheck shellcheck
     mapfile -t scripts < <(shell_scripts)
     (cd "$ROOT" && shellcheck --external-sources --check-sourced "${scripts[@]}")
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
@@ -133,7 +185,7 @@ test_soak() {
         esac
         shift 2
     done
-    test_it Soak
+    test_named Soak
 }
 
 test_local() {

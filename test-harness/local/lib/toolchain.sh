@@ -3,7 +3,7 @@
 # them and otherwise unpacked from Debian stable beside the libraries they were built for.
 
 # Any Go since 1.21 fetches this one as a Go module.
-GO_VERSION=1.26.6
+GO_VERSION=1.26.8
 
 # find_jdk25: prints the home of a JDK 25 (with a compiler), or fails.
 find_jdk25() {

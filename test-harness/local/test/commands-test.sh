@@ -20,33 +20,50 @@ test_missing_arguments() {
 
 # Stops before anything is made for the tests' instance.
 instance_of_tests() (
-    operator_folder() { :; }
-    prepare_images() {
+    prepare_integration_tests() {
         echo "$NAME"
         exit
     }
     use_instance $NOBODY
-    test_it
+    test_named TourIT
 )
 
+chosen() (
+    choose_kubernetes "$@"
+    echo "$KUBERNETES_VERSION"
+)
+
+chosen_without_conda() (
+    has_conda() { false; }
+    chosen
+)
+
+test_versions() {
+    check "a version is taken in each spelling" [ "$(chosen 1.30) $(chosen v1.30) $(chosen 1.30.3)" = "1.30.3 1.30.3 1.30.3" ]
+    check "with conda, the default is ready-made" [ "$(chosen)" = "${READY_MADE_KUBERNETES[-1]}" ]
+    check "without conda, it is the one that is compiled" [ "$(chosen_without_conda)" = "$(chosen newest)" ]
+    check "an unknown version is refused" says_a_sentence up --kubernetes 1.3
+    check "so is a missing one" says_a_sentence up --kubernetes
+}
+
 test_integration_tests() {
-    check "a test that does not exist is told at once" says_a_sentence test-tier it RolIT
+    check "a test that does not exist is told at once" says_a_sentence test-part it RolIT
     check "tests end no instance but their own" [ "$(instance_of_tests)" != $NOBODY ]
 }
 
-# Go and the images are both unpacked from sid the first time.
+# Kubernetes and the images both unpack packages the first time.
 unpack_two_at_once() {
     local one
-    unpack_debian sid "$CACHE/one" zlib1g &
+    unpack_debian "$DEBIAN_STABLE" "$CACHE/one" zlib1g &
     one=$!
-    unpack_debian sid "$CACHE/two" liblzf1
+    unpack_debian "$DEBIAN_STABLE" "$CACHE/two" liblzf1
     wait $one
     ls "$CACHE"/{one,two}/usr/lib/x86_64-linux-gnu
 }
 
 unpack_after_full_disk() {
-    : >"$CACHE/apt/sid/sources.list"
-    unpack_debian sid "$CACHE/three" zlib1g
+    : >"$CACHE/apt/$DEBIAN_STABLE/sources.list"
+    unpack_debian "$DEBIAN_STABLE" "$CACHE/three" zlib1g
     ls "$CACHE/three/usr/lib/x86_64-linux-gnu"
 }
 
@@ -67,7 +84,7 @@ test_another_home() {
     local command stranger
     ELSEWHERE=$(mktemp -d)
     use_instance $NOBODY
-    BIN=none prepare_state
+    BIN=none KUBERNETES_VERSION=none prepare_state
     in_network sleep 300 &
     stranger=$!
     disown
@@ -83,6 +100,7 @@ test_another_home() {
 }
 
 test_missing_arguments
+test_versions
 test_integration_tests
 test_packages
 test_another_home

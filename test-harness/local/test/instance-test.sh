@@ -99,6 +99,7 @@ takes_up_operator() {
 # with_parts COMMAND...: in the midst of an 'up', when all is made and the instance runs.
 with_parts() (
     use_instance $A
+    use_running_kubernetes
     prepare_parts operator
     "$@"
 )

@@ -48,6 +48,13 @@ public final class Manifests {
         return Map.of("imageRef", imageRef, "resources", Map.of("cpu", "100m", "memory", "96Mi"), "valkey", directives);
     }
 
+    /** Puts the scenario's namespace in place of NAME. Mutating admission policies are beta before Kubernetes 1.36. */
+    public static String forThisKubernetes(String yaml, Scenario scenario) {
+        String version = LocalCluster.minorVersion(scenario.bench().client()) < 36 ? "v1beta1" : "v1";
+        return yaml.replace("NAME", scenario.namespace())
+                .replace("/v1\nkind: Mutating", "/" + version + "\nkind: Mutating");
+    }
+
     /** The spec of a plain cluster. */
     public static Map<String, Object> cluster(String configRef, int shards, int replicasPerShard) {
         return Map.of("configRef", configRef, "shards", shards, "replicasPerShard", replicasPerShard);

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 public final class Patience {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(800);
     private static final int MAX_TOLD = 12;
 
     private Patience() {}
@@ -62,7 +63,8 @@ public final class Patience {
     private record Seen<T>(Optional<T> value, String otherwise) {}
 
     private static <T> T untilPresent(Duration limit, String what, Supplier<Seen<T>> look) {
-        long end = System.nanoTime() + limit.toNanos();
+        long begin = System.nanoTime();
+        long end = begin + limit.toNanos();
         while (true) {
             Seen<T> seen;
             try {
@@ -77,7 +79,9 @@ public final class Patience {
                 throw new ScenarioFailure(
                         "waited " + limit.toSeconds() + " s for " + what + ", in vain: " + seen.otherwise());
             }
-            pause(PAUSE);
+            // Each look costs the API server time that the operator and the pods lack, so long waits look less often.
+            pause(Duration.ofNanos(
+                    Math.clamp((System.nanoTime() - begin) / 8, PAUSE.toNanos(), LONGEST_PAUSE.toNanos())));
         }
     }
 

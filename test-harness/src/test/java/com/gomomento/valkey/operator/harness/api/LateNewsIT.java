@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.logs.LogLine;
 import com.gomomento.valkey.operator.harness.scenario.Canaries;
 import com.gomomento.valkey.operator.harness.scenario.ClusterView;
-import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * works through a proxy. The shipped one is scaled to nothing meanwhile.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class LateNewsIT {
 
     private static final Duration LATE = Duration.ofSeconds(8);

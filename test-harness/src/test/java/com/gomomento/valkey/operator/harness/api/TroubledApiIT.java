@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import com.gomomento.valkey.operator.harness.logs.LogLine;
-import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * is scaled to nothing.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class TroubledApiIT {
 
     private static final Duration HEALS = Duration.ofMinutes(2);

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.harness.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.logs.GuestOperator;
-import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.DisturbsKubernetes;
 import com.gomomento.valkey.operator.harness.scenario.LocalCluster;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
 import com.gomomento.valkey.operator.harness.scenario.OperatorLog;
@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * this run themselves are on a list, each with its reason. One of them restarts the operator.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
@@ -76,7 +75,6 @@ class CommandsIT {
     private Path folder = Path.of(".");
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void doWhatThePagesSay(Scenario scenario) throws IOException, InterruptedException {
         LocalCluster instance = scenario.bench().cluster();
         scenario.bench().kubectl().run("apply", "-f", sample().toString());

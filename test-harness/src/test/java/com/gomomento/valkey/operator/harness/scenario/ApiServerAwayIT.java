@@ -7,16 +7,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The API server answers nobody for a while, and a primary dies in the meantime: clients go on with whoever is elected, and the
  * operator does what is to be done once it can, from fresh news. For longer outages: VALKEY_OPERATOR_IT_API_AWAY_SECONDS.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class ApiServerAwayIT {
 
     private static final Duration AWAY = Duration.ofSeconds(
@@ -25,7 +23,6 @@ class ApiServerAwayIT {
     private static final Duration HEALING = Duration.ofMinutes(2);
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aPrimaryDiesMeanwhile(Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         Canaries canaries = cluster.writeCanaries();

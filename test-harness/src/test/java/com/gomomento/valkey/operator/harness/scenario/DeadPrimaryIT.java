@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** The operator promotes a replica as soon as a primary has ended, and never before. */
 @ScenarioTest
+@MainScenario
 @LeavesOperatorAlone
 class DeadPrimaryIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);

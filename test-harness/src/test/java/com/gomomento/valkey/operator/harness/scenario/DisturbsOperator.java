@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** A scenario that kills, stops or doubles the operator, or harms what all share: no other scenario runs beside it. */
+/** A scenario that kills, stops or doubles the operator: no other scenario runs beside it. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("disturbs-operator")

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whoever drains machines evicts every pod as soon as its PodDisruptionBudget lets it. */
 @ScenarioTest
+@MainScenario
 @LeavesOperatorAlone
 class DrainIT {
 

@@ -65,7 +65,7 @@ class EnvironmentsIT {
 
     @Test
     void rulesOfAPlatformAreToldAndCanBeMet(Scenario scenario, @TempDir Path folder) throws IOException {
-        String rules = Files.writeString(folder.resolve("rules.yaml"), RULES.replace("NAME", scenario.namespace()))
+        String rules = Files.writeString(folder.resolve("rules.yaml"), Manifests.forThisKubernetes(RULES, scenario))
                 .toString();
         scenario.bench().kubectl().run("apply", "-f", rules);
         try {

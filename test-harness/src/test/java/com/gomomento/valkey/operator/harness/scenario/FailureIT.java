@@ -141,6 +141,7 @@ class FailureIT {
     }
 
     @Test
+    @MainScenario
     void everyCopyOfAShard(Scenario scenario) {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         CommonChecks checks = scenario.check(cluster);

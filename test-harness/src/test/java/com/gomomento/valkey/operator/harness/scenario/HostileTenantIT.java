@@ -15,24 +15,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * One tenant exceeds every budget at once, and the operator has its shipped 384 MiB. Without the budgets it runs out of memory,
  * and does so again at each start.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class HostileTenantIT {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String FORCED = "primary has ended, issued FAILOVER FORCE on replica";
     private static final int WIDE = 30;
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void anotherTenantIsStillRepaired(Scenario scenario) throws IOException {
         KubernetesClient client = scenario.bench().client();
         Operator operator = scenario.bench().operator();

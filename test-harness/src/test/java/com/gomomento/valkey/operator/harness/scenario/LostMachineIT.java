@@ -7,24 +7,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A machine loses its power with members of several clusters on it, and comes back later. Kubernetes notices after 45 s or so
  * and never says of its pods that they have ended; whatever has a copy elsewhere is whole again all the same while it is away.
  */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class LostMachineIT {
 
     private static final Duration HEALING = Duration.ofSeconds(150);
     private static final Duration RETURN = Duration.ofSeconds(60);
 
     @Test
-    @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void clustersAreWholeAgainWithoutIt(Scenario scenario) throws IOException {
         ValkeyClusterHandle shop = scenario.cluster("shop", 3, 1);
         ValkeyClusterHandle pair = scenario.cluster("pair", 1, 1);

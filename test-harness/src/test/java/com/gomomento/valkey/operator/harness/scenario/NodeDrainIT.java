@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@code kubectl drain} and {@code kubectl taint} themselves. */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class NodeDrainIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String ZONE = "topology.kubernetes.io/zone";
@@ -24,7 +22,6 @@ class NodeDrainIT {
 
     /** The cluster without replicas tolerates everything, so the scheduler would put its pods back on a cordoned machine. */
     @Test
-    @Timeout(value = 8, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void machinesWithoutZonesAreEmptiedInTurnUnderWrites(Scenario scenario) throws IOException {
         Kubectl kubectl = scenario.bench().kubectl();
         kubectl.run("label", "nodes", "--all", ZONE + "-");

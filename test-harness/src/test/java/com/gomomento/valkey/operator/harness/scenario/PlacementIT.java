@@ -25,6 +25,7 @@ class PlacementIT {
 
     /** The pod that leaves must not count when Kubernetes chooses a zone for its successor. */
     @Test
+    @MainScenario
     void aRollKeepsEachShardInAllZones(Scenario scenario) {
         ValkeyClusterHandle cluster = placed(scenario, 2, 2, Map.of("zones", ZONES, "zoneSpread", "required"));
         CommonChecks checks = scenario.check(cluster);

@@ -113,7 +113,7 @@ class RealLimitsIT {
     }
 
     private static String apply(String manifest, Scenario scenario, Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve("rules.yaml"), manifest.replace("NAME", scenario.namespace()))
+        String file = Files.writeString(folder.resolve("rules.yaml"), Manifests.forThisKubernetes(manifest, scenario))
                 .toString();
         scenario.bench().kubectl().run("apply", "-f", file);
         return file;

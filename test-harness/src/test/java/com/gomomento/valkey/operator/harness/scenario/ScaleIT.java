@@ -23,6 +23,7 @@ class ScaleIT {
 
     /** Several at once, and a primary dies while slots move. */
     @Test
+    @MainScenario
     void shardsOutAndIn(Scenario scenario) throws IOException {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         CommonChecks checks = scenario.check(cluster);

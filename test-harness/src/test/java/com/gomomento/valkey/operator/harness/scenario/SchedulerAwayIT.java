@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** A pod of which nobody has said yet whether it can be placed is neither placed nor refused. */
 @ScenarioTest
-@DisturbsOperator
+@DisturbsKubernetes
 class SchedulerAwayIT {
 
     @Test

@@ -14,9 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,15 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
  * certificates, a resize, a failover and a drain. It runs on each version that is tested.
  */
 @ScenarioTest
-@MainScenario
-@DisturbsOperator
+@DisturbsKubernetes
 class TourIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Duration YEAR = Duration.ofDays(365);
     private static final String SECRET = "shop-tls";
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aSecuredClusterLosesNoWrite(Scenario scenario, @TempDir Path folder)
             throws IOException, GeneralSecurityException {
         String host = "shop." + scenario.namespace() + ".svc.cluster.local";

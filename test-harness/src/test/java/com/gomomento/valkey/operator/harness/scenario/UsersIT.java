@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 /** Users change on running servers. */
 @ScenarioTest
+@MainScenario
 @LeavesOperatorAlone
 class UsersIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -16,8 +16,8 @@
   <description>A deterministic world for the reconcile loop: Kubernetes and Valkey as models, on a virtual clock and one seed.</description>
 
   <properties>
-    <!-- Thousands of worlds: here the optimising JIT earns its time. -->
-    <test.jvm.args>-XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+    <!-- Thousands of worlds: here the optimising JIT earns its time. The file has the flags of ./dev sim. -->
+    <test.jvm.args>@jvm.args --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
   </properties>
 
   <dependencies>

@@ -116,10 +116,13 @@ record ConfigChain(
 
     private static <T> Optional<Sourced<T>> nearest(
             LinkedHashMap<String, Catalog.Config> chain, Function<Catalog.Config, Optional<T>> field) {
-        return chain.entrySet().stream()
-                .flatMap(entry ->
-                        field.apply(entry.getValue()).map(value -> new Sourced<>(value, entry.getKey())).stream())
-                .findFirst();
+        for (var entry : chain.entrySet()) {
+            Optional<T> value = field.apply(entry.getValue());
+            if (value.isPresent()) {
+                return Optional.of(new Sourced<>(value.get(), entry.getKey()));
+            }
+        }
+        return Optional.empty();
     }
 
     private static String loop(List<String> walked, String again) {

@@ -1,11 +1,9 @@
 package com.gomomento.valkey.operator.core.declare;
 
-import java.math.BigInteger;
+import com.gomomento.valkey.operator.core.model.Check;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Parses amounts of memory as valkey.conf writes them: a whole number and an optional unit in any case. The units
@@ -14,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class MemorySize {
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,19})([kmg]?b?)");
+    private static final int MOST_DIGITS = 19;
     private static final Map<String, Long> UNITS = Map.of(
             "",
             1L,
@@ -45,12 +43,13 @@ public final class MemorySize {
      * long}.
      */
     public static Optional<Long> parseBytes(String text) {
-        Matcher parts = FORM.matcher(text.toLowerCase(Locale.ROOT));
-        if (!parts.matches()) {
+        int digits = Check.leadingDigits(text);
+        Long unit = UNITS.get(text.substring(digits).toLowerCase(Locale.ROOT));
+        if (digits == 0 || digits > MOST_DIGITS || unit == null) {
             return Optional.empty();
         }
-        BigInteger unit = BigInteger.valueOf(UNITS.getOrDefault(parts.group(2), 1L));
-        BigInteger bytes = new BigInteger(parts.group(1)).multiply(unit);
-        return bytes.bitLength() < Long.SIZE ? Optional.of(bytes.longValueExact()) : Optional.empty();
+        // Nineteen digits always fit into an unsigned long.
+        long number = Long.parseUnsignedLong(text, 0, digits, 10);
+        return number >= 0 && number <= Long.MAX_VALUE / unit ? Optional.of(number * unit) : Optional.empty();
     }
 }

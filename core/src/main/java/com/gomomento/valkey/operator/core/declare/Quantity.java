@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.model.Check;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
@@ -20,25 +21,37 @@ public final class Quantity {
             Map.of("Ki", 1, "Mi", 2, "Gi", 3, "Ti", 4, "Pi", 5, "Ei", 6);
     private static final Map<String, Integer> POWER_OF_TEN =
             Map.of("n", -9, "u", -6, "m", -3, "k", 3, "M", 6, "G", 9, "T", 12, "P", 15, "E", 18);
+    private static final int DIGITS_OF_A_LONG = 18;
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private Quantity() {}
 
     /** Returns the exact amount, or empty if the text has another form. */
     public static Optional<BigDecimal> parse(String text) {
-        Matcher parts = FORM.matcher(text);
-        if (!parts.matches()) {
-            return Optional.empty();
+        // Each plan reads the amounts of all pods. Nearly all are whole numbers with a unit, which need no pattern.
+        int digits = Check.leadingDigits(text);
+        String unit = text.substring(digits);
+        if (digits > 0
+                && digits <= DIGITS_OF_A_LONG
+                && (POWER_OF_1024.containsKey(unit) || POWER_OF_TEN.containsKey(unit))) {
+            return Optional.of(amount(BigDecimal.valueOf(Long.parseLong(text, 0, digits, 10)), unit));
         }
-        BigDecimal number = new BigDecimal(parts.group(1));
-        String suffix = Optional.ofNullable(parts.group(2)).orElse("");
+        Matcher parts = FORM.matcher(text);
+        return parts.matches()
+                ? Optional.of(amount(
+                        new BigDecimal(parts.group(1)),
+                        Optional.ofNullable(parts.group(2)).orElse("")))
+                : Optional.empty();
+    }
+
+    private static BigDecimal amount(BigDecimal number, String suffix) {
         if (POWER_OF_1024.containsKey(suffix)) {
-            return Optional.of(number.multiply(BigDecimal.valueOf(1024).pow(POWER_OF_1024.getOrDefault(suffix, 0))));
+            return number.multiply(BigDecimal.valueOf(1L << (10 * POWER_OF_1024.getOrDefault(suffix, 0))));
         }
         if (suffix.isEmpty() || POWER_OF_TEN.containsKey(suffix)) {
-            return Optional.of(number.scaleByPowerOfTen(POWER_OF_TEN.getOrDefault(suffix, 0)));
+            return number.scaleByPowerOfTen(POWER_OF_TEN.getOrDefault(suffix, 0));
         }
-        return Optional.of(number.scaleByPowerOfTen(Integer.parseInt(suffix.substring(1))));
+        return number.scaleByPowerOfTen(Integer.parseInt(suffix.substring(1)));
     }
 
     /**

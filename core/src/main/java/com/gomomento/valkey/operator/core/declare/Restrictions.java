@@ -41,6 +41,13 @@ public record Restrictions(
      * else about a ValkeyConfig that it may not use.
      */
     static Optional<String> refusal(ClusterDeclaration cluster, Catalog catalog) {
+        if (References.config(catalog, cluster.configRef())
+                .filter(config ->
+                        config.baseRef().isEmpty() && config.restrictions().equals(NONE))
+                .isPresent()) {
+            // The usual case, which every step meets.
+            return Optional.empty();
+        }
         List<ConfigChain.Sourced<Restrictions>> chain = inForce(cluster, catalog);
         return Stream.concat(
                         chain.stream()

@@ -52,6 +52,10 @@ public record Directive(
     private static final Map<String, String> BY_LETTERS = BY_NAME.keySet().stream()
             .collect(Collectors.toMap(Directive::letters, Directive::present, (same, _) -> same));
 
+    /** The same by the names as servers spell them, because nearly everybody does. */
+    private static final Map<String, String> BY_SPELLING = BY_NAME.keySet().stream()
+            .collect(Collectors.toMap(name -> name, name -> BY_LETTERS.getOrDefault(letters(name), name)));
+
     /** Kinds of values. */
     public enum Type {
         /** One of the choices. */
@@ -80,7 +84,8 @@ public record Directive(
      * {@code replicaReadOnly}. An unknown name is only put in lower case.
      */
     public static String nameOf(String typed) {
-        return BY_LETTERS.getOrDefault(letters(typed), typed.toLowerCase(Locale.ROOT));
+        String known = BY_SPELLING.get(typed);
+        return known != null ? known : BY_LETTERS.getOrDefault(letters(typed), typed.toLowerCase(Locale.ROOT));
     }
 
     /** Returns how the newest release with this directive has it. */
@@ -91,9 +96,12 @@ public record Directive(
     /** Returns how a release has this directive; empty if it has none of that name. */
     public static Optional<Directive> of(String name, ServerVersion version) {
         ServerVersion release = new ServerVersion(version.major(), version.minor(), 0);
-        return BY_NAME.getOrDefault(name, List.of()).stream()
-                .filter(row -> row.first.compareTo(release) <= 0 && row.last.compareTo(release) >= 0)
-                .findFirst();
+        for (Directive row : BY_NAME.getOrDefault(name, List.of())) {
+            if (row.first.compareTo(release) <= 0 && row.last.compareTo(release) >= 0) {
+                return Optional.of(row);
+            }
+        }
+        return Optional.empty();
     }
 
     private static String letters(String name) {

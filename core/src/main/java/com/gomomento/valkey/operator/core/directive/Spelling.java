@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.directive;
 
 import com.gomomento.valkey.operator.core.declare.MemorySize;
+import com.gomomento.valkey.operator.core.model.Check;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,10 @@ public final class Spelling {
         Directive.Type type = Directive.of(name)
                 .map(Directive::type)
                 .orElse(name.contains(".") ? Directive.Type.TEXT : Directive.Type.LIST);
+        if (type == Directive.Type.NUMBER && Check.isDigits(typed, 19) && !typed.startsWith("0")) {
+            // Each step spells all directives, and most are plain numbers.
+            return typed;
+        }
         String text = type == Directive.Type.TEXT ? typed.strip() : withoutName(name, typed.strip());
         List<String> arguments = arguments(text);
         String plain = String.join(" ", arguments).strip().toLowerCase(Locale.ROOT);
@@ -79,6 +84,9 @@ public final class Spelling {
 
     /** Splits a line as a server does. Text with quotes that a server would refuse is one argument. */
     private static List<String> arguments(String text) {
+        if (text.indexOf(' ') < 0 && text.indexOf('"') < 0 && text.indexOf('\'') < 0) {
+            return List.of(text);
+        }
         List<String> arguments = new ArrayList<>();
         Matcher next = ARGUMENT.matcher(text);
         int end = 0;

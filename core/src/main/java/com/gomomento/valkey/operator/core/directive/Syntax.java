@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.directive;
 
 import com.gomomento.valkey.operator.core.declare.MemorySize;
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import java.math.BigInteger;
@@ -117,13 +118,13 @@ public final class Syntax {
     }
 
     private static Optional<Form> form(Directive directive) {
-        return directive.name().matches(".*(file|dir)name")
+        return directive.name().endsWith("filename") || directive.name().endsWith("dirname")
                 ? Optional.of(FILE)
                 : Optional.ofNullable(FORMS.get(directive.name()));
     }
 
     private static boolean isInRange(Directive directive, String value) {
-        return value.matches("-?\\d{1,19}")
+        return Check.isDigits(value.startsWith("-") ? value.substring(1) : value, 19)
                 && new BigInteger(value)
                                 .compareTo(new BigInteger(directive.choices().getFirst()))
                         >= 0

@@ -1,9 +1,7 @@
 package com.gomomento.valkey.operator.core.model;
 
-import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Checks and copies for the constructors of values. A failed check means a bug in the operator, not a user's mistake.
@@ -35,6 +33,20 @@ public final class Check {
         }
     }
 
+    /** True if {@code text} has 1 to {@code most} characters, all of them {@code 0-9}. A pattern takes many times as long. */
+    public static boolean isDigits(String text, int most) {
+        return !text.isEmpty() && text.length() <= most && leadingDigits(text) == text.length();
+    }
+
+    /** Returns how many of the first characters of {@code text} are {@code 0-9}. */
+    public static int leadingDigits(String text) {
+        int count = 0;
+        while (count < text.length() && text.charAt(count) >= '0' && text.charAt(count) <= '9') {
+            count++;
+        }
+        return count;
+    }
+
     /** True if {@code text} contains only {@code 0-9} and {@code a-f}. */
     static boolean isLowerHex(String text) {
         for (int i = 0; i < text.length(); i++) {
@@ -49,10 +61,6 @@ public final class Check {
 
     /** Returns an unmodifiable copy in key order. Iteration then has the same order in every process. */
     public static <K extends Comparable<? super K>, V> SortedMap<K, V> sortedCopy(Map<? extends K, ? extends V> map) {
-        // Keep the natural order, without a comparator: putAll can then copy a map in the same order without any
-        // comparison.
-        TreeMap<K, V> copy = new TreeMap<>();
-        copy.putAll(map);
-        return Collections.unmodifiableSortedMap(copy);
+        return FrozenMap.copyOf(map);
     }
 }

@@ -29,8 +29,9 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
         Check.notBlank("cpu", cpu);
         Check.notBlank("memory", memory);
         Check.atLeast("memory in bytes", memory.equals(NONE) ? 0 : 1, memoryBytes);
-        Check.that(
-                dataPercent >= 1 && dataPercent <= 100, "share for data is " + dataPercent + ", allowed is 1 to 100");
+        if (dataPercent < 1 || dataPercent > 100) {
+            throw new IllegalArgumentException("share for data is " + dataPercent + ", allowed is 1 to 100");
+        }
     }
 
     /** Returns a copy with another share of the memory for data. */

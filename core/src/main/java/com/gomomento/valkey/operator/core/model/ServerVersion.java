@@ -19,6 +19,15 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
      * @throws IllegalArgumentException if the text has another form
      */
     public static ServerVersion parse(String text) {
+        // Each plan reads what the servers report, which is three numbers. These need no pattern.
+        String[] numbers = text.split("\\.", -1);
+        if (numbers.length == 3
+                && Check.isDigits(numbers[0], 4)
+                && Check.isDigits(numbers[1], 4)
+                && Check.isDigits(numbers[2], 4)) {
+            return new ServerVersion(
+                    Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
+        }
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(

@@ -112,7 +112,9 @@ public final class SlotSet {
 
     /** Returns the set with only this slot, 0 to 16383. */
     public static SlotSet of(int slot) {
-        Check.that(slot >= 0 && slot < COUNT, "slot is " + slot + ", allowed is 0 to " + (COUNT - 1));
+        if (slot < 0 || slot >= COUNT) {
+            throw new IllegalArgumentException("slot is " + slot + ", allowed is 0 to " + (COUNT - 1));
+        }
         return new SlotSet(slot / Long.SIZE, new long[] {1L << slot}, 1);
     }
 

@@ -33,7 +33,9 @@ public final class SlotSizes {
         }
         int[] units = unseen();
         bytes.forEach((slot, size) -> {
-            Check.that(slot >= 0 && slot < SlotSet.COUNT, "slot is " + slot + ", allowed is 0 to 16383");
+            if (slot < 0 || slot >= SlotSet.COUNT) {
+                throw new IllegalArgumentException("slot is " + slot + ", allowed is 0 to 16383");
+            }
             Check.atLeast("bytes of a slot", 0, size);
             units[slot] = (int) Math.min(Integer.MAX_VALUE, size / UNIT_BYTES);
         });

@@ -99,6 +99,9 @@ public final class AccessFile {
      * @throws IllegalArgumentException as {@link #render(List, Credentials)} does
      */
     public static List<String> clients(List<AclUser> acl) {
+        if (acl.isEmpty()) {
+            return List.of("user " + DEFAULT_USER + " on nopass ~* &* +@all");
+        }
         List<AclUser> users =
                 acl.stream().sorted(Comparator.comparing(AclUser::username)).toList();
         for (AclUser user : users) {
@@ -109,9 +112,7 @@ public final class AccessFile {
         Check.that(
                 users.stream().map(AclUser::username).distinct().count() == users.size(),
                 "two users of the ACL have the same name");
-        return users.isEmpty()
-                ? List.of("user " + DEFAULT_USER + " on nopass ~* &* +@all")
-                : users.stream().map(AccessFile::client).toList();
+        return users.stream().map(AccessFile::client).toList();
     }
 
     /**
@@ -180,6 +181,6 @@ public final class AccessFile {
     }
 
     private static String lines(List<String> lines) {
-        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        return String.join("\n", lines) + "\n";
     }
 }

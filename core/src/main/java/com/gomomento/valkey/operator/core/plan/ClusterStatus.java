@@ -55,9 +55,7 @@ public record ClusterStatus(
      * that. Then the condition {@code Progressing} does, until every slot has had an owner. From then on there is data to lose.
      */
     public boolean creating() {
-        return conditions.stream()
-                .filter(condition -> condition.type().equals(PROGRESSING))
-                .findFirst()
+        return condition(PROGRESSING)
                 .map(condition -> condition.reason().equals(ClusterState.CREATING.word()))
                 .orElse(state == ClusterState.CREATING);
     }
@@ -79,9 +77,12 @@ public record ClusterStatus(
 
     /** Returns the condition of this type, if the status has one. */
     public Optional<Condition> condition(String type) {
-        return conditions.stream()
-                .filter(condition -> condition.type().equals(type))
-                .findFirst();
+        for (Condition condition : conditions) {
+            if (condition.type().equals(type)) {
+                return Optional.of(condition);
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> message(String type) {

@@ -272,16 +272,15 @@ public final class Planner {
 
     private static void apply(List<Rule> rules, boolean declared, boolean valid, Situation situation, Draft draft) {
         boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
-        rules.stream()
-                .filter(rule -> !collected || rule instanceof TakeoverRule)
-                // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they
-                // leave.
-                .filter(rule ->
-                        !CHANGES.contains(rule.getClass()) || (declared && (valid || rule instanceof RebalanceRule)))
-                .forEach(rule -> {
-                    draft.speaks(rule.getClass());
-                    rule.apply(situation, draft);
-                });
+        for (Rule rule : rules) {
+            // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.
+            boolean allowed =
+                    (declared && (valid || rule instanceof RebalanceRule)) || !CHANGES.contains(rule.getClass());
+            if (allowed && (!collected || rule instanceof TakeoverRule)) {
+                draft.speaks(rule.getClass());
+                rule.apply(situation, draft);
+            }
+        }
         draft.speaks(Planner.class);
         if (situation.declaration().deleting()) {
             draft.because(

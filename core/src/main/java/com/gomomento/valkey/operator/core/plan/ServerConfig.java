@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.MemorySize;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.directive.Directive;
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
@@ -199,8 +200,8 @@ public final class ServerConfig {
     public static Optional<String> replicaBuffer(SortedMap<String, String> users, long leftBytes) {
         // The directive has a limit for each kind of client. A user who sets only that of subscribers has said nothing
         // about replicas.
-        boolean limited =
-                users.getOrDefault(BUFFER_LIMIT, "").toLowerCase(Locale.ROOT).matches(".*(replica|slave).*");
+        boolean limited = users.containsKey(BUFFER_LIMIT)
+                && users.getOrDefault(BUFFER_LIMIT, "").toLowerCase(Locale.ROOT).matches(".*(replica|slave).*");
         return limited || leftBytes < 2 ? Optional.empty() : Optional.of("replica " + leftBytes / 2 + " 0 0");
     }
 
@@ -267,13 +268,13 @@ public final class ServerConfig {
     public static Optional<Resources> resources(PodView pod) {
         return Optional.ofNullable(pod.annotations().get(Markers.RESOURCES))
                 .map(text -> text.split(" ", -1))
-                .filter(parts -> parts.length == 3 && parts[2].matches("\\d{1,18}"))
+                .filter(parts -> parts.length == 3 && Check.isDigits(parts[2], 18))
                 .map(parts -> new Resources(parts[0], parts[1], Long.parseLong(parts[2]), dataPercent(pod)));
     }
 
     private static int dataPercent(PodView pod) {
         String noted = pod.annotations().getOrDefault(Markers.DATA_PERCENT, "");
-        return noted.matches("[1-9]\\d?") ? Integer.parseInt(noted) : EARLIER_DATA_PERCENT;
+        return Check.isDigits(noted, 2) && !noted.startsWith("0") ? Integer.parseInt(noted) : EARLIER_DATA_PERCENT;
     }
 
     /** Returns the names of the directives that a pod's server is asked for: the user's, and those of copies. */
@@ -367,6 +368,6 @@ public final class ServerConfig {
     /** Returns the number that a directive is set to. If it is not written as a number, returns what servers use without it. */
     private static long number(ClusterSpec spec, String directive, long unset) {
         String value = spec.server().directives().getOrDefault(directive, DEFAULTS.getOrDefault(directive, ""));
-        return value.matches("\\d{1,9}") ? Long.parseLong(value) : unset;
+        return Check.isDigits(value, 9) ? Long.parseLong(value) : unset;
     }
 }

@@ -112,7 +112,9 @@ public interface ValkeyPort {
         public Target {
             directives = Collections.unmodifiableSortedSet(new TreeSet<>(directives));
             Check.notBlank("ip", ip);
-            Check.that(port >= 1 && port <= 65535, "port is " + port + ", allowed is 1 to 65535");
+            if (port < 1 || port > 65535) {
+                throw new IllegalArgumentException("port is " + port + ", allowed is 1 to 65535");
+            }
         }
 
         /** Creates a target whose address is known to be the member's. */

@@ -16,13 +16,13 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which servers a step asks, and how it reaches them. */
@@ -82,12 +82,16 @@ final class Targets {
 
     /** Returns the addresses at which a member may still run. */
     static Set<String> addresses(KubernetesView view, SortedMap<NodeName, ValkeyPort.Target> targets) {
-        return Stream.concat(
-                        targets.values().stream().map(ValkeyPort.Target::ip),
-                        view.pods().values().stream()
-                                .filter(pod -> !pod.finished())
-                                .flatMap(pod -> pod.ip().stream()))
-                .collect(Collectors.toSet());
+        Set<String> addresses = new HashSet<>();
+        for (ValkeyPort.Target target : targets.values()) {
+            addresses.add(target.ip());
+        }
+        for (PodView pod : view.pods().values()) {
+            if (!pod.finished()) {
+                pod.ip().ifPresent(addresses::add);
+            }
+        }
+        return addresses;
     }
 
     /**

@@ -23,6 +23,7 @@ class AmountsTest {
         "+1k, 1000",
         "-1, -1",
         "1500m, 2",
+        "9999999999999999999m, 10000000000000000",
         "1n, 1",
         "1u, 1",
         "1T, 1000000000000",
@@ -69,6 +70,7 @@ class AmountsTest {
         "1g, 1000000000",
         "1GB, 1073741824",
         "8589934591gb, 9223372035781033984",
+        "9223372036854775807, 9223372036854775807",
     })
     void readsWhatValkeyWrites(String text, long bytes) {
         assertThat(MemorySize.parseBytes(text)).contains(bytes);
@@ -76,7 +78,19 @@ class AmountsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "-1", "1.5gb", "1 gb", "gb", "1Gi", "1tb", "75%", "8589934592gb", "99999999999999999999"})
+            strings = {
+                "",
+                "-1",
+                "1.5gb",
+                "1 gb",
+                "gb",
+                "1Gi",
+                "1tb",
+                "75%",
+                "8589934592gb",
+                "9223372036854775808",
+                "99999999999999999999"
+            })
     void refusesOtherMemorySizes(String text) {
         assertThat(MemorySize.parseBytes(text)).isEmpty();
     }

@@ -40,7 +40,9 @@ public final class Dice {
 
     /** Returns a number from {@code least} to {@code most}, both included. */
     public long between(long least, long most) {
-        Check.that(least <= most, "no number from " + least + " to " + most);
+        if (least > most) {
+            throw new IllegalArgumentException("no number from " + least + " to " + most);
+        }
         return least + Long.remainderUnsigned(next(), most - least + 1);
     }
 

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer.Verdict;
@@ -21,10 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Gap: servers run with other directives than the spec has.
@@ -123,7 +121,7 @@ public final class DirectivesRule implements Rule {
         if (!RunningDirectives.noted(member)) {
             mark(member, Markers.DIRECTIVES, config.wishText(), draft);
         }
-        SortedMap<String, String> words = words(member);
+        SortedMap<String, String> words = words(member, config);
         if (!isTold(words, member, config)) {
             mark(member, Markers.DIRECTIVES_TOLD, Directives.of(words).text(), draft);
         }
@@ -131,7 +129,9 @@ public final class DirectivesRule implements Rule {
 
     /** True if the member runs with the spec's directives, and its pod notes everything about them. */
     private static boolean isSettled(Member member, RunningDirectives config) {
-        return config.reached(member) && RunningDirectives.noted(member) && isTold(words(member), member, config);
+        return config.reached(member)
+                && RunningDirectives.noted(member)
+                && isTold(words(member, config), member, config);
     }
 
     private static boolean isTold(SortedMap<String, String> words, Member member, RunningDirectives config) {
@@ -139,13 +139,15 @@ public final class DirectivesRule implements Rule {
     }
 
     /** Returns the user's directives as the server reports them. */
-    private static SortedMap<String, String> words(Member member) {
-        SortedMap<String, String> words =
-                new TreeMap<>(member.answer().map(Reachable::directives).orElseGet(TreeMap::new));
-        SortedSet<String> users = member.pod()
-                .map(pod -> ServerConfig.usersDirectives(pod, Optional.empty()))
-                .orElseGet(TreeSet::new);
-        words.keySet().removeIf(name -> ServerConfig.isOfCopies(name) && !users.contains(name));
+    private static SortedMap<String, String> words(Member member, RunningDirectives config) {
+        SortedMap<String, String> words = new TreeMap<>();
+        Set<String> users = member.pod().map(config::notedNames).orElse(Set.of());
+        member.answer()
+                .ifPresent(answer -> answer.directives().forEach((name, value) -> {
+                    if (!ServerConfig.isOfCopies(name) || users.contains(name)) {
+                        words.put(name, value);
+                    }
+                }));
         return words;
     }
 

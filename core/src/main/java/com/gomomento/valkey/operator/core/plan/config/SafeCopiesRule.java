@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,13 +69,13 @@ public final class SafeCopiesRule implements Rule {
         SortedMap<String, String> wanted = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
         wanted.put(WAIT, delay(member, told, situation));
         buffer(member, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
-        SortedSet<String> users = ServerConfig.usersDirectives(pod, Optional.of(situation.spec()));
-        wanted.keySet().removeAll(users);
-        wanted.keySet().removeAll(situation.spec().server().directives().keySet());
+
         // A server that does not report a directive does not know it.
         wanted.entrySet()
                 .removeIf(entry ->
                         !told.containsKey(entry.getKey()) || entry.getValue().equals(told.get(entry.getKey())));
+        wanted.keySet().removeAll(situation.inputs().directives().notedNames(pod));
+        wanted.keySet().removeAll(situation.spec().server().directives().keySet());
         return wanted;
     }
 
@@ -94,8 +93,9 @@ public final class SafeCopiesRule implements Rule {
         long left = limit.getAsLong() > made.get().memoryBytes()
                 ? limit.getAsLong() - maxmemory
                 : ServerConfig.leftByData(made.get(), maxmemory);
+        String present = told.getOrDefault(ServerConfig.BUFFER_LIMIT, "");
         return ServerConfig.replicaBuffer(situation.spec().server().directives(), left)
-                .filter(wanted -> !amount(wanted).equals(amount(told.getOrDefault(ServerConfig.BUFFER_LIMIT, ""))));
+                .filter(wanted -> !wanted.equals(present) && !amount(wanted).equals(amount(present)));
     }
 
     /** Returns the first number that stands for replicas in a buffer limit. Servers list all kinds of clients. */

@@ -29,7 +29,9 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
 
     public Directives {
         values = Check.sortedCopy(values);
-        doubtful = Collections.unmodifiableSortedSet(new TreeSet<>(doubtful));
+        doubtful = doubtful.isEmpty()
+                ? Collections.emptySortedSet()
+                : Collections.unmodifiableSortedSet(new TreeSet<>(doubtful));
     }
 
     /** Returns directives that are surely in force. */
@@ -48,7 +50,11 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
     public String text() {
         StringBuilder lines = new StringBuilder();
         values.forEach((name, value) -> line(name, value, lines));
-        doubtful.stream().filter(name -> !values.containsKey(name)).forEach(name -> line(name, "", lines));
+        for (String name : doubtful) {
+            if (!values.containsKey(name)) {
+                line(name, "", lines);
+            }
+        }
         return lines.toString();
     }
 
@@ -87,8 +93,9 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
         SortedMap<String, String> values = new TreeMap<>();
         noted.values.forEach(
                 (name, value) -> values.put(Directive.nameOf(name), Spelling.forFile(Directive.nameOf(name), value)));
-        return of(values)
-                .doubting(noted.doubtful.stream().map(Directive::nameOf).collect(Collectors.toSet()));
+        SortedSet<String> doubts = new TreeSet<>();
+        noted.doubtful.forEach(name -> doubts.add(Directive.nameOf(name)));
+        return new Directives(values, doubts);
     }
 
     /** Returns the names that {@link #read} finds, without the work on their values. */

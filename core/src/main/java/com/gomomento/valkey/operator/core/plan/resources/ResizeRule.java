@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
@@ -103,7 +104,7 @@ public final class ResizeRule implements Rule {
         if (copied && CopyRoom.isLacking(member, situation)) {
             tellLack(member, MemberSize.refusalOfRoom(pod, situation), situation, draft);
         }
-        Optional<Resources> made = ServerConfig.resources(pod);
+        Optional<Resources> made = ShardMemory.limits(member, situation).map(PodLimits::made);
         if (made.isEmpty()) {
             return;
         }

@@ -29,13 +29,16 @@ public final class MemoryRisk {
      * it, or with a worse one, because an upgrade of the operator must not stop them.
      */
     public static Optional<String> refusal(ClusterSpec spec, ClusterDeclaration declaration, Observation observation) {
+        if (!isDeadly(spec)) {
+            return Optional.empty();
+        }
         Collection<PodView> pods = observation.kubernetes().pods().values();
         List<Double> running = pods.stream().flatMap(pod -> share(pod).stream()).toList();
         // Pods of early releases don't tell what they run with. Nor does a cluster that has lost all its pods.
         boolean unknown = running.size() < pods.size()
                 || (pods.isEmpty() && declaration.formedAt().isPresent());
         boolean runs = running.stream().anyMatch(share -> share >= share(spec));
-        return isDeadly(spec) && !unknown && !runs ? warning(spec) : Optional.empty();
+        return !unknown && !runs ? warning(spec) : Optional.empty();
     }
 
     /** Returns what is wrong with the {@code maxmemory} of a spec, and the largest safe value; empty if it is safe. */

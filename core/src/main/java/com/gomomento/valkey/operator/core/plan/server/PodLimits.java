@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
 import com.gomomento.valkey.operator.core.declare.MemorySize;
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -47,7 +48,7 @@ public record PodLimits(Resources made, Limits own, Optional<Long> usersMaxmemor
     /** Returns the memory in bytes that the operator has asked for since the pod was made, as it notes it; 0 if none. */
     public static long noted(PodView pod) {
         return Optional.ofNullable(pod.annotations().get(Markers.RESIZED_TO))
-                .filter(text -> text.matches("\\d{1,18}"))
+                .filter(text -> Check.isDigits(text, 18))
                 .map(Long::parseLong)
                 .orElse(0L);
     }

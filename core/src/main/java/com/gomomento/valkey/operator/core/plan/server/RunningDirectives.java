@@ -45,6 +45,8 @@ public final class RunningDirectives {
     /** By the annotation's text. Most pods have the same, so each text is read once. */
     private final Map<String, SortedMap<String, String>> toldByText = new HashMap<>();
 
+    private final Map<String, Directives> writtenByText = new HashMap<>();
+
     private final boolean accepted;
     private final SortedMap<String, String> forNew;
 
@@ -63,7 +65,7 @@ public final class RunningDirectives {
             Collection<Member> members,
             Templates templates,
             SortedMap<NodeName, DirectivesAnswer> answers) {
-        this.target = Directives.read(ServerConfig.directives(spec));
+        this.target = read(ServerConfig.directives(spec));
         this.resources = spec.server().resources();
         this.answers = answers;
         Map<String, Running> byText = new HashMap<>();
@@ -93,8 +95,18 @@ public final class RunningDirectives {
      */
     public Optional<Directives> written(Member member) {
         return note(member, Markers.DIRECTIVES)
-                .map(Directives::read)
+                .map(this::read)
                 .or(() -> member.answer().map(answer -> asTold(answer.directives())));
+    }
+
+    private Directives read(String note) {
+        return writtenByText.computeIfAbsent(note, Directives::read);
+    }
+
+    /** Returns the names of the user's directives that a pod notes; none if it has no note. */
+    public Set<String> notedNames(PodView pod) {
+        String note = pod.annotations().get(Markers.DIRECTIVES);
+        return note == null ? Set.of() : read(note).values().keySet();
     }
 
     /** True if a member's pod notes the directives that its server runs with. */
@@ -140,7 +152,7 @@ public final class RunningDirectives {
         Optional<String> text = note(member, Markers.DIRECTIVES);
         Set<String> drifted = drifted(member);
         if (text.isPresent() && drifted.isEmpty()) {
-            return byText.computeIfAbsent(text.get(), same -> running(Optional.of(Directives.read(same))));
+            return byText.computeIfAbsent(text.get(), same -> running(Optional.of(read(same))));
         }
         return running(written(member).map(written -> written.doubting(drifted)));
     }

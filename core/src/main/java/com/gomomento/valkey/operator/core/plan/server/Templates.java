@@ -12,7 +12,9 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -28,6 +30,9 @@ public final class Templates {
 
     /** Names of pods that have the current image, resources and placement. */
     private final Set<NodeName> current = new HashSet<>();
+
+    /** Many rules ask for the limits of each pod, so they are read once. */
+    private final Map<NodeName, Optional<PodLimits>> limits = new HashMap<>();
 
     /**
      * Compares all pods with the spec.
@@ -63,6 +68,12 @@ public final class Templates {
         // A shard that keeps its release has another version, and so another fingerprint.
         Fingerprint its = downgrades.containsKey(pod.shard()) ? ServerConfig.origin(specOf(pod.shard())) : origin;
         return its.hex().equals(pod.annotations().getOrDefault(Markers.ORIGIN, its.hex()));
+    }
+
+    /** Returns the limits of a pod; empty if it does not note what it was made with. */
+    public Optional<PodLimits> limits(PodView pod) {
+        return limits.computeIfAbsent(
+                pod.name(), _ -> PodLimits.of(pod, specOf(pod.shard()).server().resources()));
     }
 
     /** Returns the spec that members of a shard are made from. */

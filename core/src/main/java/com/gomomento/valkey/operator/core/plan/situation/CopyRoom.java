@@ -92,10 +92,8 @@ public final class CopyRoom {
 
     /** A limit of 0 is none. */
     private static OptionalLong memory(Optional<PodView.Limits> limits) {
-        return limits.stream()
-                .mapToLong(PodView.Limits::memoryBytes)
-                .filter(bytes -> bytes > 0)
-                .findFirst();
+        long bytes = limits.isPresent() ? limits.get().memoryBytes() : 0;
+        return bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
     }
 
     private static Optional<PodView.Limits> limits(Member member, Situation situation) {

@@ -55,6 +55,10 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
     }
 
     static MemoryKills of(ObservedCluster cluster) {
+        if (cluster.published().flatMap(ClusterStatus::memoryKills).isEmpty()
+                && cluster.kubernetes().pods().values().stream().noneMatch(LastWords::outOfMemory)) {
+            return new MemoryKills(List.of(), List.of());
+        }
         Map<NodeName, Kill> kills = new LinkedHashMap<>();
         cluster.published().flatMap(ClusterStatus::memoryKills).map(MemoryKills::read).stream()
                 .flatMap(List::stream)

@@ -18,18 +18,28 @@ public final class ShardMemory {
 
     /** Returns the limits of a member's pod; empty if it has no pod that notes what it was made with. */
     public static Optional<PodLimits> limits(Member member, Situation situation) {
-        return member.pod().flatMap(pod -> PodLimits.of(pod, InPlaceResize.wanted(pod, situation)));
+        return member.pod().flatMap(situation.inputs().templates()::limits);
     }
 
     /** True if somebody else has set the memory limit of a pod in this shard. */
     public static boolean differs(Shard shard, Situation situation) {
-        return running(shard)
-                .flatMap(member -> limits(member, situation).stream())
-                .anyMatch(limits -> limits.lowered() || limits.raised());
+        for (Member member : shard.standing()) {
+            if (runs(member)
+                    && limits(member, situation)
+                            .filter(limits -> limits.lowered() || limits.raised())
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Stream<Member> running(Shard shard) {
-        return shard.standing().stream().filter(member -> member.live() || member.silent());
+        return shard.standing().stream().filter(ShardMemory::runs);
+    }
+
+    private static boolean runs(Member member) {
+        return member.live() || member.silent();
     }
 
     /** True if the real limits decide a member's {@code maxmemory}, or have done so and it is yet to get that of the spec back. */

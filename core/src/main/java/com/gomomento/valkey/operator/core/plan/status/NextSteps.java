@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Explanation;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,19 +17,29 @@ public final class NextSteps {
 
     /** Returns the lines, in the order of the rules. */
     public static List<String> of(List<Explanation.Part> parts) {
-        return parts.stream().flatMap(NextSteps::lines).toList();
+        List<String> lines = new ArrayList<>();
+        for (Explanation.Part part : parts) {
+            for (String line : lines(part)) {
+                lines.add(line + " (" + part.rule() + ")");
+            }
+        }
+        return List.copyOf(lines);
     }
 
-    private static Stream<String> lines(Explanation.Part part) {
-        List<String> all = Stream.concat(
-                        part.actions().stream().flatMap(NextSteps::words),
-                        part.waits().stream().map(condition -> "wait until " + condition))
-                .toList();
+    private static List<String> lines(Explanation.Part part) {
+        List<String> all = new ArrayList<>();
+        for (Action action : part.actions()) {
+            words(action).forEach(all::add);
+        }
+        for (String condition : part.waits()) {
+            all.add("wait until " + condition);
+        }
         int more = all.size() - LINES_A_RULE;
-        return Stream.concat(
-                        all.stream().limit(LINES_A_RULE),
-                        more > 0 ? Stream.of("and " + more + " more") : Stream.empty())
-                .map(line -> line + " (" + part.rule() + ")");
+        if (more > 0) {
+            all.subList(LINES_A_RULE, all.size()).clear();
+            all.add("and " + more + " more");
+        }
+        return all;
     }
 
     private static Stream<String> words(Action action) {

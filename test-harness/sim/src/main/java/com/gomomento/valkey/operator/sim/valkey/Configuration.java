@@ -42,12 +42,12 @@ final class Configuration {
     /** More than any server here ever holds. */
     private static final long NO_LIMIT = 1L << 30;
 
-    private final SortedMap<String, String> values;
+    private SortedMap<String, String> values;
     private long maxmemory;
     private boolean evicts;
 
     Configuration(SortedMap<String, String> values) {
-        this.values = new TreeMap<>(Check.sortedCopy(values));
+        this.values = Check.sortedCopy(values);
         read();
     }
 
@@ -91,7 +91,9 @@ final class Configuration {
                 return failed(name, "argument couldn't be parsed into an integer");
             }
         }
-        values.putAll(changes);
+        SortedMap<String, String> next = new TreeMap<>(values);
+        next.putAll(changes);
+        values = Check.sortedCopy(next);
         read();
         return Reply.OK;
     }

@@ -108,11 +108,13 @@ public final class Server extends ServerProcess {
     /** Same, with the current values of the directives in {@code asked}. */
     public NodeReport.Reachable report(Set<String> asked) {
         SortedMap<String, String> told = new TreeMap<>();
-        directives().forEach((name, value) -> {
-            if (asked.contains(name)) {
+        SortedMap<String, String> all = directives();
+        for (String name : asked) {
+            String value = all.get(name);
+            if (value != null) {
                 told.put(name, value);
             }
-        });
+        }
         return new NodeReport.Reachable(
                 id(),
                 release().toString(),

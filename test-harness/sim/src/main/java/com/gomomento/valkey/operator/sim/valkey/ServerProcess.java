@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.sim.valkey;
 
-import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import java.util.Optional;
@@ -81,7 +80,7 @@ public abstract sealed class ServerProcess permits Server {
 
     /** Returns the current directives, by name. */
     public SortedMap<String, String> directives() {
-        return Check.sortedCopy(configuration.values());
+        return configuration.values();
     }
 
     /** Returns how many bytes the server uses for data at most. */

@@ -33,6 +33,22 @@ public sealed interface Content {
     record Cluster(Spec spec, long generation, Optional<Instant> formedAt, Optional<ClusterStatus> status)
             implements Content {
 
+        /** Creates a ValkeyCluster from a {@link Wish}. */
+        public Cluster(Wish wish, long generation, Optional<Instant> formedAt, Optional<ClusterStatus> status) {
+            this(wish.spec(), generation, formedAt, status);
+        }
+
+        /** Returns the spec as a {@link Wish}. */
+        public Wish wish() {
+            return new Wish(
+                    spec.config(), spec.shards(), spec.replicasPerShard(), spec.podAnnotations(), spec.paused());
+        }
+
+        /** Same as {@link #withSpec}, with a {@link Wish}. */
+        public Cluster withWish(Wish other) {
+            return withSpec(other.spec());
+        }
+
         /** Returns a copy with another spec. A different spec gets a new generation. */
         public Cluster withSpec(Spec other) {
             return other.equals(spec) ? this : new Cluster(other, generation + 1, formedAt, status);
@@ -62,6 +78,20 @@ public sealed interface Content {
         /** Copies the map. */
         public Spec {
             podAnnotations = Check.sortedCopy(podAnnotations);
+        }
+    }
+
+    /** The earlier name of {@link Spec}, with the same components. It stays for the programs that use it. */
+    record Wish(
+            String config, int shards, int replicasPerShard, SortedMap<String, String> podAnnotations, boolean paused) {
+
+        /** Copies the map. */
+        public Wish {
+            podAnnotations = Check.sortedCopy(podAnnotations);
+        }
+
+        private Spec spec() {
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused);
         }
     }
 

@@ -53,6 +53,18 @@ public record Scenario(
         this(seed, operators, machines, clusters, happenings, healMillis, Optional.empty(), MemoryPlan.EMPTY);
     }
 
+    /** Creates a scenario with servers that are nearly empty. */
+    public Scenario(
+            long seed,
+            int operators,
+            int machines,
+            List<ClusterPlan> clusters,
+            List<Happening> happenings,
+            long healMillis,
+            Optional<Probe> probe) {
+        this(seed, operators, machines, clusters, happenings, healMillis, probe, MemoryPlan.EMPTY);
+    }
+
     /** Returns a copy with other happenings. */
     public Scenario with(List<Happening> others) {
         return new Scenario(seed, operators, machines, clusters, others, healMillis, probe, memory);

@@ -5,17 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.sim.bugs.HistoricalBug;
 import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.world.Program;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every state of the smallest clusters. The larger ones take longer and are gone through by {@code ./dev sim --small-scope}. */
+@Tag("long")
 class SmallScopeTest {
 
     private static final int MOST_STATES = 200_000;
     private static final int QUICK = 7;
+
+    /** Two tests judge the same states, so these are gone through once. */
+    private static final Map<Scope, SmallScope.Result> OF_PRODUCTION = new ConcurrentHashMap<>();
+
+    private static SmallScope.Result ofProduction(Scope scope) {
+        return OF_PRODUCTION.computeIfAbsent(scope, _ -> explore(scope, Program.PRODUCTION));
+    }
 
     private static SmallScope.Result explore(Scope scope, Program program) {
         SmallScope.Result result = SmallScope.explore(scope, program, MOST_STATES);
@@ -34,7 +45,7 @@ class SmallScopeTest {
     @ParameterizedTest
     @MethodSource("quickAndLargest")
     void inNoStateAnOperatorDoesWhatItMustNot(Scope scope) {
-        SmallScope.Result result = explore(scope, Program.PRODUCTION);
+        SmallScope.Result result = ofProduction(scope);
         assertThat(result.violation()).as("after %s", result.path()).isEmpty();
         assertThat(result.complete()).isTrue();
     }
@@ -54,7 +65,7 @@ class SmallScopeTest {
     @ParameterizedTest
     @MethodSource("quick")
     void fromEveryStateButTheKnownTrapsAWayLeadsToAllAsWished(Scope scope) {
-        SmallScope.Result result = explore(scope, Program.PRODUCTION);
+        SmallScope.Result result = ofProduction(scope);
         assertThat(result.goals()).isPositive();
         assertThat(result.traps()).as("after %s", result.path()).isLessThanOrEqualTo(scope.knownTraps());
     }
@@ -82,6 +93,6 @@ class SmallScopeTest {
     @Test
     void theSameScopeHasTheSameStatesEachTime() {
         Scope scope = Scope.all().get(1);
-        assertThat(explore(scope, Program.PRODUCTION)).isEqualTo(explore(scope, Program.PRODUCTION));
+        assertThat(explore(scope, Program.PRODUCTION)).isEqualTo(ofProduction(scope));
     }
 }

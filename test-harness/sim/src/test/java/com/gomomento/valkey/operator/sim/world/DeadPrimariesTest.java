@@ -2,9 +2,11 @@ package com.gomomento.valkey.operator.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which primaries end, or seem to, much more often than in those of {@link SeedsTest}. */
+@Tag("long")
 class DeadPrimariesTest {
     @Test
     void replicasArePromotedInEveryWayAndNoInvariantBreaks() {

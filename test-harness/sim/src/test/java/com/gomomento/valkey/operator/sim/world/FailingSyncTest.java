@@ -6,9 +6,11 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica can't reach its primary for minutes. The status must name it, and the pause for its full sync must end with the cause. */
+@Tag("long")
 class FailingSyncTest {
 
     private static final long MENDED_MILLIS = 240_000;

@@ -3,9 +3,11 @@ package com.gomomento.valkey.operator.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No copy that an operator begins ends its source, in worlds where servers are full and machines short of memory (invariant S20). */
+@Tag("long")
 class FullServersTest {
 
     private static final long WORLDS = 200;

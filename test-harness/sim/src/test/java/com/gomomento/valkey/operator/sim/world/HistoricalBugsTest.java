@@ -13,10 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proof that the simulator can fail: operators with bugs that others have had break the invariant that is named for each. */
+@Tag("long")
 class HistoricalBugsTest {
 
     private static final long MOST_SEEDS = 2_000;

@@ -12,9 +12,11 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.LargeKeys;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A shard of Valkey 8.1 is drained, and one of its keys would block it for long enough to cause a failover. Times are virtual. */
+@Tag("long")
 class LargeKeysTest {
 
     private static final ClusterKey CACHE = new ClusterKey("shop", "cache");

@@ -7,9 +7,11 @@ import com.gomomento.valkey.operator.sim.Dice;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which machines go while their servers live. No data may be lost there, also without replicas. */
+@Tag("long")
 class MachinesTest {
 
     @Test

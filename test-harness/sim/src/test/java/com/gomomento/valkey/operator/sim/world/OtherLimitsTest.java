@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Full caches whose pods get their limits from somebody else, or whose kubelets don't finish a resize. No server may be killed for
  * memory, each must end with the {@code maxmemory} of its shard's smallest pod, and then the operator must come to rest.
  */
+@Tag("long")
 class OtherLimitsTest {
 
     private static final long MIB = 1 << 20;

@@ -2,9 +2,11 @@ package com.gomomento.valkey.operator.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which the network is divided, with the operator on either side. */
+@Tag("long")
 class PartitionsTest {
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,8 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Worlds full of faults. A failure names its seed; {@code ./dev sim --seed S --trace} shows its history. */
 class SeedsTest {
 
-    private static final long FIRST = 1;
-    private static final long COUNT = 2_000;
+    /** The seeds up to this one run in the short part of the tests, too. */
+    private static final long LAST_OF_SHORT = 40;
+
+    private static final long LAST = 2_000;
 
     /** Every probe of a journey would take minutes; all of them are run by {@code ./dev sim --probe}. */
     private static final int STRIDE = 17;
@@ -28,24 +31,28 @@ class SeedsTest {
                 .orElse("");
     }
 
-    @Test
-    void noSeedOfAFixedRangeFails() {
-        List<String> failures = LongStream.range(FIRST, FIRST + COUNT)
-                .parallel()
+    private static List<String> failures(LongStream seeds) {
+        return seeds.parallel()
                 .mapToObj(seed -> failure(Course.run(Scenarios.draw(seed), false)))
                 .filter(failure -> !failure.isEmpty())
                 .toList();
-        assertThat(failures).isEmpty();
     }
 
     @Test
+    void noneOfTheFirstSeedsFails() {
+        assertThat(failures(LongStream.rangeClosed(1, LAST_OF_SHORT))).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void noneOfTheOtherSeedsFails() {
+        assertThat(failures(LongStream.rangeClosed(LAST_OF_SHORT + 1, LAST))).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
     void noSeedThatOnceFailedFailsAgain() throws IOException {
-        List<String> failures = keptSeeds()
-                .parallel()
-                .mapToObj(seed -> failure(Course.run(Scenarios.draw(seed), false)))
-                .filter(failure -> !failure.isEmpty())
-                .toList();
-        assertThat(failures).isEmpty();
+        assertThat(failures(keptSeeds())).isEmpty();
     }
 
     private static LongStream keptSeeds() throws IOException {
@@ -68,6 +75,7 @@ class SeedsTest {
 
     @ParameterizedTest
     @MethodSource("journeys")
+    @Tag("long")
     void noProbeAtAnyStepOfAJourneyDoesHarm(String name) {
         Scenario journey = Objects.requireNonNull(Journeys.all().get(name));
         for (Probe.Kind kind : Probe.Kind.values()) {

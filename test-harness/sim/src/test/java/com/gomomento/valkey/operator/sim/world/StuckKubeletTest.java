@@ -7,12 +7,14 @@ import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.world.Scenario.ClusterPlan;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Machines lose their kubelets, and at times the way to them, too: Kubernetes tells pods to end whose servers go on serving. Drawn
  * worlds meet that seldom, so that these meet it nearly always.
  */
+@Tag("long")
 class StuckKubeletTest {
 
     private static final int WORLDS = 100;

@@ -2,9 +2,11 @@ package com.gomomento.valkey.operator.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which users change all the time, while servers and operators end and news is late. */
+@Tag("long")
 class UsersTest {
     @Test
     void justTheUsersOfTheSpecAreInForceInTheEnd() {

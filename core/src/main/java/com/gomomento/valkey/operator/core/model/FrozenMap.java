@@ -22,7 +22,8 @@ import java.util.function.BiConsumer;
  * A map in the natural order of its keys that nobody can change. Values hand their maps on to other values many times in each
  * step. A map of this class needs no copy for that, which an unmodifiable view of a {@link TreeMap} can't promise.
  */
-@SuppressWarnings("NullAway") // The interfaces of the JDK ask for null where a key or a comparator is absent.
+// The API promises a SortedMap, and that interface asks for null where a key or a comparator is absent.
+@SuppressWarnings({"JdkObsolete", "NullAway"})
 final class FrozenMap<K extends Comparable<? super K>, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
 
     /** Up to this size, looking for an equal key is faster than a binary search, because most keys differ at once. */

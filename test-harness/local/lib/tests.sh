@@ -132,7 +132,10 @@ command_test_part() {
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) maven -pl test-harness/sim -am test -Dgroups=long ;;
-        api) "$ROOT/test-harness/api/check.sh" ;;
+        api)
+            maven -q package -DskipUnitTests
+            "$ROOT/test-harness/api/check.sh"
+            ;;
         image)
             test_image
             test_dockerfile
@@ -226,7 +229,7 @@ command_sim() {
     local jar=$ROOT/test-harness/sim/target/dev-sim.jar
     ensure_jdk25
     compile_sim "$jar"
-    exec "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmn1g -cp "$jar" com.gomomento.valkey.operator.sim.run.Simulate "$@"
+    exec "$JAVA_HOME/bin/java" "@$ROOT/test-harness/sim/jvm.args" -cp "$jar" com.gomomento.valkey.operator.sim.run.Simulate "$@"
 }
 
 # compile_sim JAR: only if a source has changed since. Worlds that still run keep the jar that they began with.

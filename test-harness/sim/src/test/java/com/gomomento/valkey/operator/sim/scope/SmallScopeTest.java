@@ -86,8 +86,11 @@ class SmallScopeTest {
         assertThat(quickAndLargest()
                         .filter(scope -> scope.faults() > 0 || scope.thenShards() < scope.shards())
                         .flatMap(scope -> explore(scope, program).violation().stream())
-                        .map(Violation::invariant))
-                .contains(invariant);
+                        .map(Violation::invariant)
+                        .filter(invariant::equals)
+                        .findFirst())
+                .as("a scope in which %s breaks %s", name, invariant)
+                .isPresent();
     }
 
     @Test

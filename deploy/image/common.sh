@@ -33,7 +33,8 @@ begin_step() {
 # ship_maven ARGUMENT...: builds in WORK/maven, without linters and tests.
 # Maven lives for seconds, so the optimising JIT and a concurrent collector would only cost it time.
 ship_maven() {
-    local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+    local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -Djansi.noreset=true
+        --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
     MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" timeout --foreground 1800 \
         mvn -B -ntp -q -f "$CHECKOUT/pom.xml" "-Dship.directory=$WORK/maven" "$@" >&2 ||
         fail "Maven failed with JAVA_HOME='${JAVA_HOME:-}'"

@@ -1,14 +1,10 @@
 # shellcheck shell=bash
 # Tests of the operator's image and of the release. Their scripts are in test-harness/release.
 
-ensure_qemu() {
-    is_there qemu-x86_64-static || with_lock "$CACHE/apt.lock" 600 install_packages qemu-user-static
-}
-
 # test_image: Nehalem, of 2008, has no AVX. So it can't run machine code that the JVM made for the CPU that built the image.
 test_image() {
     local folder
-    ensure_qemu
+    ensure_packages qemu-x86_64-static qemu-user-static
     folder=$(operator_folder)
     ensure_operator_image "$folder"
     "$ROOT/test-harness/release/image-test.sh" "$folder/image.tar" --cpu Nehalem
@@ -16,7 +12,8 @@ test_image() {
 
 test_dockerfile() {
     local folder
-    { is_there buildah && is_there mmdebstrap; } || with_lock "$CACHE/apt.lock" 600 install_packages buildah mmdebstrap
+    ensure_packages buildah buildah
+    ensure_packages mmdebstrap mmdebstrap
     folder=$(operator_folder)
     ensure_operator_image "$folder"
     "$ROOT/test-harness/release/dockerfile-test.sh" "$folder/image.tar"
@@ -27,10 +24,10 @@ test_dockerfile() {
 test_release() {
     local dist=$ROOT/dist
     command_release "$(operator_image_name)"
-    ensure_qemu
+    ensure_packages qemu-x86_64-static qemu-user-static
     "$ROOT/test-harness/release/image-test.sh" "$dist/image-amd64.tar" --cpu Nehalem --sbom "$dist/sbom.cdx.json"
     "$ROOT/test-harness/release/image-test.sh" "$dist/image-arm64.tar" --cpu cortex-a53 --sbom "$dist/sbom-arm64.cdx.json"
-    is_there lua5.1 || with_lock "$CACHE/apt.lock" 600 install_packages lua5.1
+    ensure_packages lua5.1 lua5.1
     ensure_helm
     HELM=$HELM "$ROOT/test-harness/release/install-test.sh" "$NAME-ipv6"
 }

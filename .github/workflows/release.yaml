@@ -44,9 +44,7 @@ jobs:
     needs: name
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    container:
-      image: debian:12
-      options: --privileged --init
+    container: debian:12
     env:
       HOME: /root
       IMAGE: ${{ needs.name.outputs.image }}

@@ -27,14 +27,14 @@ ensure_helm() {
 test_chart() {
     ensure_helm
     # Debian's python3-yaml is only for Debian's Python, which may not be the first on the PATH.
-    is_there /usr/lib/python3/dist-packages/yaml || with_lock "$CACHE/apt.lock" 600 install_packages python3-yaml
+    ensure_packages /usr/lib/python3/dist-packages/yaml python3-yaml
     /usr/bin/python3 -B -m unittest discover --start-directory "$ROOT/test-harness/release" --pattern '*_test.py'
 }
 
 # test_workflows: actionlint also runs shellcheck on each step, if that is installed.
 test_workflows() {
     local workflows=("$ROOT"/.github/workflows/*.yaml)
-    is_there shellcheck || with_lock "$CACHE/apt.lock" 600 install_packages shellcheck
+    ensure_packages shellcheck shellcheck
     ensure_program ACTIONLINT actionlint actionlint=1.7.12 github.com/rhysd/actionlint/cmd/actionlint
     "$ACTIONLINT" "${workflows[@]}"
     say "actionlint: ${#workflows[@]} workflows, nothing found"

@@ -26,7 +26,7 @@ final class EarlierOperator implements AutoCloseable {
         git -C .. archive "$1" deploy {core,logging,valkey-adapter,k8s-adapter,operator-app}/src/main | tar -x -C "$work"
         cd "$work"
         "$2" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -proc:none -cp "$3" -d built/classes $(find . -name '*.java')
-        cp -r operator-app/src/main/resources/. built/classes
+        cp -r */src/main/resources/. built/classes
         mv deploy built
         mv -T built "$0" || [ -d "$0" ]
         """;

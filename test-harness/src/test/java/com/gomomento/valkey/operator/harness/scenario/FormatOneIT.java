@@ -105,6 +105,16 @@ class FormatOneIT {
 
     private static void bound(Scenario scenario, ValkeyClusterHandle cluster, int minShards, int expectedShards) {
         cluster.patch(Map.of("autoscaling", Map.of("minShards", minShards)));
+        // The size is recorded with the next sample of the load, up to 30 s after the cluster has begun to grow.
+        scenario.bench()
+                .kubectl()
+                .run(
+                        "-n",
+                        scenario.namespace(),
+                        "wait",
+                        "valkeycluster/shop",
+                        "--timeout=120s",
+                        "--for=jsonpath={.status.autoscaling.shards}=" + expectedShards);
         Patience.until(LIMIT, expectedShards + " shards", () -> cluster.view().servingShards() == expectedShards);
         scenario.check(cluster).settled(LIMIT);
     }

@@ -20,6 +20,7 @@ make_base() {
 }
 
 # jlink must be of the same build as the modules, so it comes from Debian too, for this machine's architecture.
+# In some of Debian's builds, the modules hold 700 MB of debug symbols.
 make_runtime() {
     local java=$WORK/runtime/opt/java docs=usr/share/doc/openjdk-25-jre-headless library
     unpack_jdk "$ARCHITECTURE" "$WORK/$ARCHITECTURE"
@@ -27,8 +28,8 @@ make_runtime() {
     loader_of "$NATIVE" "$WORK/$NATIVE"
     env -i "${LOADER[@]}" "$WORK/$NATIVE/jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC \
         --module-path "$WORK/$ARCHITECTURE/jdk/jmods" --add-modules "$(paste -sd, "$RECIPE/modules")" \
-        --no-header-files --no-man-pages --output "$java" >&2
-    # In some of Debian's builds, the modules' native libraries have hundreds of MB of debug symbols. Those of the JRE have none.
+        --no-header-files --no-man-pages --exclude-files '**.debuginfo,**.diz' --output "$java" >&2
+    # The package database names the JRE's package, so the native libraries are exactly its files.
     find "$java" -name '*.so' -printf '%P\n' | while read -r library; do cp "$WORK/$ARCHITECTURE/jdk/$library" "$java/$library"; done
     install -D -m 644 "$WORK/$ARCHITECTURE/$docs/copyright" "$WORK/runtime/$docs/copyright"
 }

@@ -44,6 +44,7 @@ echo "== Helm: from the earlier chart to an image that can't be pulled"
 test-harness/release/earlier-chart.sh "$work" "$image"
 helm install valkey "$work/valkey-operator" --set logLevel=debug --wait
 old=$(operator get pods -o name)
+kubectl apply -f deploy/crds/ # the install has put the earlier CRDs in place, and an upgrade changes none
 helm upgrade valkey "$chart" --reuse-values --set image=unpublished.invalid/absent:1
 eventually pods_show ImagePull
 still_runs "$old"

@@ -48,6 +48,7 @@
             <configuration>
               <reportsDirectory>${project.build.directory}/failsafe-reports/${it.execution}</reportsDirectory>
               <summaryFile>${project.build.directory}/failsafe-reports/${it.execution}/failsafe-summary.xml</summaryFile>
+              <failIfNoTests>true</failIfNoTests>
               <tempDir>failsafe-${it.execution}</tempDir>
               <!-- On a busy machine a limit can be missed. A second try that passes is listed as a flake; a bug fails each time. -->
               <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>

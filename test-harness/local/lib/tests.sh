@@ -31,17 +31,12 @@ command_test() {
     start=$(now_ms)
     case $tier$# in
         main0) run_main ;;
-        rest0) run_rest ;;
+        rest0) when_compiled run_rest ;;
         all0)
             run_main
-            run_rest
+            when_compiled run_rest
             ;;
-        it0)
-            run_part compile
-            run_main_scenarios
-            run_part servers
-            run_other_scenarios
-            ;;
+        it0) when_compiled run_all_groups ;;
         *) run_part "$tier" "$@" ;;
     esac
     report_tests "$start"
@@ -57,8 +52,19 @@ run_main() {
     start_lane quick run_part quick
     start_lane shell run_parts images shell
     await_lanes
+    when_compiled run_main_scenarios
+}
+
+# when_compiled COMMAND...: runs it unless the integration tests or the image fail to build.
+when_compiled() {
     run_part compile
+    if ! grep -q '^compile *FAILED' "$RESULTS"; then "$@"; fi
+}
+
+run_all_groups() {
     run_main_scenarios
+    run_part servers
+    run_other_scenarios
 }
 
 run_main_scenarios() {
@@ -69,7 +75,6 @@ run_main_scenarios() {
 
 # The simulator only computes, so it takes the time that the others leave.
 run_rest() {
-    run_part compile
     start_lane sim at_low_priority run_part sim
     start_lane_with "" others run_rest_on_real_parts
     await_lanes

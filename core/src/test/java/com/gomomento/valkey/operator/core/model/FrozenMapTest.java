@@ -59,6 +59,7 @@ class FrozenMapTest {
     }
 
     @Test
+    @SuppressWarnings("JdkObsolete") // the records of core have SortedMaps
     void nobodyCanChangeItSoItNeedsNoCopy() {
         SortedMap<String, String> source = new TreeMap<>(Map.of("a", "1"));
         SortedMap<String, String> frozen = Check.sortedCopy(source);

@@ -48,8 +48,8 @@ class CommandsIT {
             "this instance ends with it, and ./dev test local runs it",
             "./dev test",
             "CI runs it before this test",
-"./dev test all",
-"it runs this test",
+            "./dev test all",
+            "it runs this test",
             "./dev maven -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
                     + " -Dtest.jvm.args=-Dtranscripts.write=true",
             "writes into the checkout; ./dev test quick runs the same tests without writing",

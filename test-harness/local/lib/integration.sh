@@ -51,8 +51,7 @@ test_named() {
 compile_integration_tests() {
     ensure_packages gcc gcc libc6-dev # for a module of the servers
     step "Compile the integration tests"
-    maven -q -P it -DskipUnitTests -DskipITs -pl test-harness -am test-compile \
-        failsafe:integration-test failsafe:verify
+    build_all -P it -DskipITs failsafe:integration-test failsafe:verify
     # Maven fetches what runs the tests only when there are tests to run.
     if [ ! -d "$HOME/.m2/repository/org/apache/maven/surefire/surefire-junit-platform" ]; then
         maven -q -pl core surefire:test
@@ -60,14 +59,21 @@ compile_integration_tests() {
     step_done
 }
 
-# maven_tests EXECUTION REPORTS ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml. It
-# compiles nothing. The phase "compile" is there all the same, because Maven otherwise looks for jars of the other modules.
+# build_all ARGUMENT...: always up to "package". With an earlier phase, modules see each other's folders instead of jars, and
+# Maven takes that for a reason to compile them all again.
+build_all() {
+    maven -q -DskipUnitTests package "$@"
+}
+
+# Maven for tests that run beside others: it compiles nothing. The phase "compile" is there all the same, because Maven otherwise
+# looks for installed jars of the other modules.
+MAVEN_BUILT=(env "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$ROOT/dev" maven -am
+    -Dmaven.main.skip -Dmaven.resources.skip -Dspotless.check.skip -Denforcer.skip compile)
+
+# maven_tests EXECUTION REPORTS ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml.
 maven_tests() {
-    local execution=$1 reports=$2
-    shift 2
-    MAVEN_TESTS=(env "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$ROOT/dev" maven -o -P it -pl test-harness -am -Dmaven.main.skip -Dmaven.resources.skip
-        -Dspotless.check.skip -Denforcer.skip "-Dit.execution=$reports" "$@" compile
-        "failsafe:integration-test@$execution" "failsafe:verify@$execution")
+    MAVEN_TESTS=("${MAVEN_BUILT[@]}" -o -P it -pl test-harness "-Dit.execution=$2" "${@:3}"
+        "failsafe:integration-test@$1" "failsafe:verify@$1")
 }
 
 # test_servers: in a network with nothing but a loopback, on which each test draws its own addresses.

@@ -37,6 +37,10 @@ command_test() {
             when_compiled run_rest
             ;;
         it0) when_compiled run_all_groups ;;
+        sim0 | api0)
+            build_all
+            run_part "$tier"
+            ;;
         *) run_part "$tier" "$@" ;;
     esac
     report_tests "$start"
@@ -133,14 +137,11 @@ command_test_part() {
             test_workflows
             ;;
         quick)
-            maven verify -DexcludedGroups=long
+            maven --threads 2 verify -DexcludedGroups=long
             "$ROOT/test-harness/canary/check.sh"
             ;;
-        sim) maven -pl test-harness/sim -am test -Dgroups=long ;;
-        api)
-            maven -q package -DskipUnitTests
-            "$ROOT/test-harness/api/check.sh"
-            ;;
+        sim) "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=long surefire:test ;;
+        api) "$ROOT/test-harness/api/check.sh" ;;
         image)
             test_image
             test_dockerfile

@@ -102,6 +102,7 @@ make_node_addresses
 write_audit_policy
 start_api_server
 wait_for 180 "the API server (its log: $STATE/log/apiserver.log)" api_is_ready
+export GOMAXPROCS=1 # as on the nodes
 start_controllers
 start_forwarder
 start_proxy

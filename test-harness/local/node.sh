@@ -108,6 +108,7 @@ HOME_FOLDER=$STATE/$NODE
 INDEX=${NODE#node}
 ADDRESS=$NODE_NETWORK$INDEX
 PATH=$BIN:$PATH # containerd looks for its shim there
+export GOMAXPROCS=1 # many small Go programs on few cores would mostly wake their own threads
 join_cgroup "$NODE-system"
 
 if ! process_of "$NODE-containerd" >/dev/null; then

@@ -89,15 +89,28 @@ run_rest_on_real_parts() {
     start_lane servers run_part servers
     start_lane image at_low_priority run_parts api image
     await_lanes
-    start_lane local run_part local
-    run_other_scenarios
+    run_other_scenarios local
 }
 
+# run_other_scenarios [PART]: the longest parts first, and only one instance for each core. Even an idle one takes a fifth of a
+# core, so more of them would make the whole run slower.
 run_other_scenarios() {
-    local group
-    for group in scenarios disturbances outages; do start_lane $group run_part group $group; done
-    start_lane parts run_parts "group parts" "${OLDER_KUBERNETES[@]/#/group tour }"
+    local lane taken
+    taken=$(mktemp -d)
+    for lane in $(seq "$(nproc)"); do
+        start_lane "lane-$lane" run_untaken "$taken" "group "{scenarios,outages,disturbances} "$@" "group parts" \
+            "${OLDER_KUBERNETES[@]/#/group tour }"
+    done
     await_lanes
+    rm -r "$taken"
+}
+
+# run_untaken FOLDER "PART ARGUMENT..."...: runs those that no other lane has begun.
+run_untaken() {
+    local part
+    for part in "${@:2}"; do
+        if mkdir "$1/$part" 2>/dev/null; then run_parts "$part"; fi
+    done
 }
 
 # run_parts "PART ARGUMENT..."...: one after the other.

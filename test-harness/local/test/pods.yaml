@@ -35,6 +35,6 @@ spec:
         image: docker.io/valkey/valkey:8.1.1
         command: [valkey-server, --protected-mode, "no", --save, "", --dir, /data]
         securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
-        readinessProbe: {exec: {command: [sh, -c, "valkey-cli ping | grep -q PONG"]}, periodSeconds: 1}
+        readinessProbe: {tcpSocket: {port: 6379}, periodSeconds: 1}
         volumeMounts: [{name: data, mountPath: /data}]
       volumes: [{name: data, emptyDir: {}}]

@@ -95,12 +95,12 @@ in_processor_group() {
 
 # at_low_priority COMMAND...: it gets only the processor time that nobody else wants.
 at_low_priority() {
-    local name=valkey-operator.idle-$BASHPID group
+    local name=valkey-operator.idle group
     group=$(processor_hierarchy)/$name
     mkdir -p "$group"
     if [ -e "$group/cpu.idle" ]; then echo 1 >"$group/cpu.idle"; fi
     in_processor_group "$name" "$@"
-    rmdir "$group" || true
+    rmdir "$group" 2>/dev/null || true # another command may still be in it
 }
 
 # Version 2: a group has only the controllers that its parent hands down.

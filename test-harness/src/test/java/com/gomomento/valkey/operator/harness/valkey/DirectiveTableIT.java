@@ -64,7 +64,11 @@ class DirectiveTableIT extends RealServers {
     void everyDirectiveOfAServerIsJudgedAsTheServerJudgesIt(Release release) {
         ValkeyServer server = servers.start(release);
         ServerSpec spec = spec(server);
-        Map<String, String> defaults = told(server, "*");
+        Map<String, String> defaults = new TreeMap<>(told(server, "*"));
+        if (spec.version().equals(new ServerVersion(9, 1, 0))) {
+            // 9.1.2 no longer has it, and the table holds what the last patch of each release has.
+            assertThat(defaults.remove("sanitize-dump-payload")).isNotNull();
+        }
         assertThat(defaults.keySet())
                 .hasSizeGreaterThan(200)
                 .allMatch(name ->

@@ -108,7 +108,7 @@ tidy_images() {
 # maven ARGUMENT...: quiet but for errors, in the JDK that the formatter and the compiler plug-ins need.
 maven() {
     (cd "$ROOT" && MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
-        timeout --foreground 3600 mvn -B -ntp "$@" 9>&-)
+        timeout --foreground 7200 mvn -B -ntp "$@" 9>&-)
 }
 
 # command_release [IMAGE]: finds or installs the tools of deploy/release/release.sh, and runs it. Only installing needs root.

@@ -28,7 +28,7 @@ class SlotSizesIT extends RealServers {
         new TestCluster(port, List.of(real)).form(1);
         Timeline timeline = new Timeline();
         ValkeyNetwork network = new ValkeyNetwork(timeline, new Dice(1));
-        Server modelled = network.start("10.0.0.1", "", new ServerVersion(9, 1, 2), 5000);
+        Server modelled = network.start("10.0.0.1", "", new ServerVersion(9, 1, 0), 5000);
         modelled.addSlots(SlotSet.ALL);
         network.weighKeys(VALUE_BYTES);
         timeline.pass(Duration.ofSeconds(10));

@@ -150,7 +150,7 @@ command_test_part() {
             test_workflows
             ;;
         quick)
-            maven --threads 2 verify -DexcludedGroups=long
+            maven verify -DexcludedGroups=long
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=long surefire:test ;;

@@ -153,8 +153,9 @@ class KindWatchTest {
                     }
                 },
                 () -> {
+                    // Objects are taken in one by one, and what the list lacks goes at its end.
                     await(() -> value("c").isPresent());
-                    assertThat(value("a")).isEmpty();
+                    await(() -> value("a").isEmpty());
                     assertThat(value("b")).contains("changed");
                 });
     }

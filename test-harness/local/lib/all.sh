@@ -15,6 +15,8 @@ shopt -s inherit_errexit
 . "$ROOT/test-harness/local/lib/conda.sh"
 # shellcheck source=test-harness/local/lib/toolchain.sh
 . "$ROOT/test-harness/local/lib/toolchain.sh"
+# shellcheck source=test-harness/local/lib/kubernetes-build.sh
+. "$ROOT/test-harness/local/lib/kubernetes-build.sh"
 # shellcheck source=test-harness/local/lib/kubernetes.sh
 . "$ROOT/test-harness/local/lib/kubernetes.sh"
 # shellcheck source=test-harness/local/lib/images.sh

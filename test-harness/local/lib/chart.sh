@@ -5,18 +5,16 @@
 # from the Go module test-harness/release/NAME.
 ensure_program() {
     local name=$2 path
-    step "$name"
     if has_conda; then
+        step "$name"
         ensure_conda "$3"
         path=$(conda_folder "$3")/bin/$name
+        step_done
     else
-        ensure_go
-        step "Build $name"
         path=$CACHE/$name
-        CGO_ENABLED=0 "$GO" -C "$ROOT/test-harness/release/$name" build "${GO_BUILD_FLAGS[@]}" -o "$path" "$4"
+        build_go_program "$ROOT/test-harness/release/$name" "$4" "$path"
     fi
     export "$1=$path"
-    step_done
 }
 
 # ensure_helm: sets HELM.

@@ -1,9 +1,6 @@
 # shellcheck shell=bash
 # Which Kubernetes an instance runs, and where its programs come from.
 
-# shellcheck source=test-harness/local/lib/kubernetes-build.sh
-. "$LOCAL/lib/kubernetes-build.sh"
-
 # Ready-made on conda-forge. The last one is the default.
 READY_MADE_KUBERNETES=(1.30.3 1.32.3 1.33.4 1.34.3)
 READY_MADE_COREDNS=1.8.4

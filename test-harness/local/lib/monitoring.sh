@@ -20,10 +20,7 @@ ensure_prometheus() {
 
 # build_monitor NAME PACKAGE: of the Go module test-harness/monitoring/NAME.
 build_monitor() {
-    ensure_go
-    step "Build $1"
-    CGO_ENABLED=0 "$GO" -C "$ROOT/test-harness/monitoring/$1" build "${GO_BUILD_FLAGS[@]}" -o "$MONITORS/$1" "$2"
-    step_done
+    build_go_program "$ROOT/test-harness/monitoring/$1" "$2" "$MONITORS/$1"
 }
 
 # start_monitoring: kube-state-metrics gets only the rights that are shipped for it.

@@ -61,6 +61,14 @@ ensure_go() {
     export GOTOOLCHAIN=go$GO_VERSION
 }
 
+# build_go_program MODULE_FOLDER PACKAGE FILE
+build_go_program() {
+    ensure_go
+    step "Build ${3##*/}"
+    CGO_ENABLED=0 "$GO" -C "$1" build "${GO_BUILD_FLAGS[@]}" -o "$3" "$2"
+    step_done
+}
+
 # unpack_foreign NAME PACKAGE...: Debian stable's packages in the cache, every program in them tied to its loader and
 # libraries there, because those of an older Debian lack symbols that they need.
 unpack_foreign() {

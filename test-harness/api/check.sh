@@ -11,7 +11,7 @@ RELEASED=(25bd4fb 6594c212)
 JAPICMP=0.24.2
 MODULES=(core logging valkey-adapter k8s-adapter operator-app test-harness/sim)
 BASE=com.gomomento.valkey.operator
-# The jar with the classifier "fixtures" holds these classes of core's tests.
+# The jar with the classifier "fixtures" holds this package's MadeUpCluster. In the released commits, the scenes that it needs are there, too.
 FIXTURES=${BASE//.//}/core/plan
 PAGE=docs/dev/EMBEDDING.md
 KEPT=$CACHE/api
@@ -40,7 +40,7 @@ collect_classes() {
     done
     mkdir "$WORK/now"
     for module in "${MODULES[@]}"; do cp -r "$ROOT/$module/target/classes/com" "$WORK/now/"; done
-    cp "$ROOT/core/target/test-classes/$FIXTURES"/{MadeUpCluster,Scene*}.class "$WORK/now/$FIXTURES/"
+    cp "$ROOT/core/target/test-classes/$FIXTURES"/MadeUpCluster.class "$WORK/now/$FIXTURES/"
     for package in $PACKAGES; do
         compgen -G "$WORK/now/${package//.//}/*.class" >/dev/null || die "$PAGE lists $package, but that package has no class"
     done

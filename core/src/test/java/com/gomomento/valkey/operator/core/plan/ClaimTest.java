@@ -5,6 +5,8 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import org.junit.jupiter.api.Test;
 
 /** Slots that come back empty wait for whoever may have them, and for nobody else. */

@@ -9,6 +9,8 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,8 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeletePod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

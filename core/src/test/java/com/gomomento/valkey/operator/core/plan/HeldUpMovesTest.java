@@ -10,6 +10,8 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -13,6 +13,8 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -5,6 +5,8 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeletePod;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import org.junit.jupiter.api.Test;
 
 /** A server that copies its shard answers nothing but that it loads, for minutes if the shard is large. */

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.scene.Scene;
 import org.junit.jupiter.api.Test;
 
 /** What is lost has to be told before anything is done about it, so the API server must take the sentence, however much is lost. */

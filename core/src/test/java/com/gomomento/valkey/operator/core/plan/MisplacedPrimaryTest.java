@@ -13,6 +13,8 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.Forget;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Replicate;
 import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

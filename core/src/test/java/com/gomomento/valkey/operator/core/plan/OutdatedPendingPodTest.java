@@ -8,6 +8,8 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeletePod;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,8 @@ import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,6 +10,8 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.MarkPod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Replicate;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

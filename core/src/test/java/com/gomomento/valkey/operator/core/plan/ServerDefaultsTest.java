@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.scene.Scene;
 import org.junit.jupiter.api.Test;
 
 /** With what servers are started that follows from the size of their pods or from their release. */

@@ -2,12 +2,25 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.plan.AdoptionScene;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** An adoption is undone only while the new members have nothing that the cluster needs. */
 class AdoptionUndoTest {
-    private final AdoptionScene scene = new AdoptionScene();
+    private final Scene scene = Scene.active(1, 1);
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+    private final SceneNode successor;
+
+    AdoptionUndoTest() {
+        scene.nodes.forEach(node -> node.annotations = Optional.of(Scene.sorted(Map.of(Markers.ADOPTED, "v0.6"))));
+        successor = scene.add(0, 1).joinedUnder(primary);
+        successor.replaces = Optional.of(replica.name);
+    }
 
     private boolean isPossible() {
         return AdoptionUndo.isPossible(scene.observation());
@@ -20,25 +33,25 @@ class AdoptionUndoTest {
 
     @Test
     void notOnceItLeads() {
-        scene.successorLeads();
+        successor.succeeds(primary, scene.nextEpoch());
         assertThat(isPossible()).isFalse();
     }
 
     @Test
     void notOnceItHasReplacedAReplica() {
-        scene.oldReplicaIsRetired();
+        scene.nodes.remove(replica);
         assertThat(isPossible()).isFalse();
     }
 
     @Test
     void notWhileAnOldServerIsSilent() {
-        scene.oldReplicaIsSilent();
+        replica.frozen();
         assertThat(isPossible()).isFalse();
     }
 
     @Test
     void notWhileItMayHaveTheLastCopy() {
-        scene.oldPrimaryIsLost();
+        primary.vanished();
         assertThat(isPossible()).isFalse();
     }
 }

@@ -5,19 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.SurveyScene;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.scene.Scene;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Servers are asked how much their slots hold when slots are to move, and never else. */
@@ -52,19 +55,27 @@ class SlotSurveyTest {
         }
     };
 
-    private Ledger survey(SurveyScene scene, Ledger ledger) {
+    private static Scene resharding(int from, int to, long usedBytes) {
+        Scene scene = Scene.active(from, 1);
+        scene.shards = to;
+        scene.nodes.forEach(node -> node.usedBytes = usedBytes);
+        return scene;
+    }
+
+    private Ledger survey(Scene scene, Ledger ledger) {
         SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
-        scene.reports()
+        scene.observation()
+                .reports()
                 .keySet()
                 .forEach(name ->
                         targets.put(name, new ValkeyPort.Target(name, "10.0.0.1", 6379, SecretText.of("secret"))));
         Optional<ClusterSpec> spec = Optional.of(scene.spec());
-        return SlotSurvey.ask(servers, targets, scene.reports(), spec, ledger);
+        return SlotSurvey.ask(servers, targets, scene.observation().reports(), spec, ledger);
     }
 
     @Test
     void ownersAreAskedWhenAShardIsAdded() {
-        Ledger ledger = survey(new SurveyScene(3, 4, MUCH), Ledger.EMPTY);
+        Ledger ledger = survey(resharding(3, 4, MUCH), Ledger.EMPTY);
 
         assertThat(asked).as("primaries alone").hasSize(3);
         assertThat(ledger.moving().orElseThrow().shards()).isEqualTo(4);
@@ -73,20 +84,24 @@ class SlotSurveyTest {
 
     @Test
     void nobodyIsAskedWhileShardsHaveEquallyManySlots() {
-        assertThat(survey(new SurveyScene(3, 3, MUCH), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
+        assertThat(survey(resharding(3, 3, MUCH), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
         assertThat(asked).isEmpty();
     }
 
     @Test
     void nobodyIsAskedWhereThereIsLittleData() {
-        assertThat(survey(new SurveyScene(3, 4, 1000), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
+        assertThat(survey(resharding(3, 4, 1000), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
         assertThat(asked).isEmpty();
     }
 
     @Test
     void aServerThatHasToldIsNotAskedAgain() {
-        SurveyScene scene = new SurveyScene(3, 4, MUCH);
-        Ledger told = Ledger.EMPTY.withSlotSizes(4, scene.sizes());
+        Scene scene = resharding(3, 4, MUCH);
+        Ledger told = Ledger.EMPTY.withSlotSizes(
+                4,
+                SlotSizes.of(IntStream.range(0, SlotSet.COUNT)
+                        .boxed()
+                        .collect(Collectors.toMap(slot -> slot, _ -> 5_000L))));
 
         assertThat(survey(scene, told)).isSameAs(told);
         assertThat(asked).isEmpty();
@@ -96,7 +111,7 @@ class SlotSurveyTest {
     void whereNobodyCanTellAllSlotsCountTheSame() {
         theyKnow = false;
 
-        assertThat(survey(new SurveyScene(3, 4, MUCH), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
+        assertThat(survey(resharding(3, 4, MUCH), Ledger.EMPTY)).isSameAs(Ledger.EMPTY);
         assertThat(asked).hasSize(3);
     }
 }

@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.core.plan;
+package com.gomomento.valkey.operator.core.scene;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
@@ -25,6 +25,13 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Surroundings;
+import com.gomomento.valkey.operator.core.plan.AccessFile;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Explanation;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.Planner;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,47 +46,48 @@ import java.util.TreeMap;
  * Sets up what the planner sees, in a few words: by default every object that a cluster leans on exists, and nodes that have
  * met agree on everything. Tests then bend what they are about.
  */
-final class Scene {
+public final class Scene {
 
-    static final ClusterKey KEY = new ClusterKey("shop", "cache");
-    static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
-    static final Credentials CREDENTIALS = new Credentials(SecretText.of("operator-pw"), SecretText.of("repl-pw"));
+    public static final ClusterKey KEY = new ClusterKey("shop", "cache");
+    public static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
+    public static final Credentials CREDENTIALS =
+            new Credentials(SecretText.of("operator-pw"), SecretText.of("repl-pw"));
 
-    final List<SceneNode> nodes = new ArrayList<>();
-    int made;
-    int shards;
-    int replicas;
-    long generation = 1;
-    String uid = "uid-1";
-    boolean formed;
-    boolean support = true;
-    boolean paused;
+    public final List<SceneNode> nodes = new ArrayList<>();
+    public int made;
+    public int shards;
+    public int replicas;
+    public long generation = 1;
+    public String uid = "uid-1";
+    public boolean formed;
+    public boolean support = true;
+    public boolean paused;
     /** Release that is wished. */
-    String version = "9.1.2";
+    public String version = "9.1.2";
 
     /** Release that its image is said to hold, if another. */
-    Optional<String> release = Optional.empty();
+    public Optional<String> release = Optional.empty();
 
-    Resources resources = new Resources("1", "100Mi", 104857600L);
+    public Resources resources = new Resources("1", "100Mi", 104857600L);
 
-    Placement placement = Placement.ANYWHERE;
+    public Placement placement = Placement.ANYWHERE;
 
-    Optional<ClusterState> published = Optional.empty();
+    public Optional<ClusterState> published = Optional.empty();
 
     /** The whole status that is published, if more of it matters than {@link #published}. */
-    Optional<ClusterStatus> told = Optional.empty();
+    public Optional<ClusterStatus> told = Optional.empty();
 
     /** What the PodDisruptionBudget says, if it is not what the spec alone would make it. */
-    OptionalInt budget = OptionalInt.empty();
+    public OptionalInt budget = OptionalInt.empty();
 
-    Optional<String> unusable = Optional.empty();
-    final Map<String, Machine> machines = new HashMap<>();
-    Ledger ledger = Ledger.EMPTY;
-    Instant now = NOW;
-    List<AclUser> users = List.of();
-    SortedMap<String, String> directives = new TreeMap<>();
+    public Optional<String> unusable = Optional.empty();
+    public final Map<String, Machine> machines = new HashMap<>();
+    public Ledger ledger = Ledger.EMPTY;
+    public Instant now = NOW;
+    public List<AclUser> users = List.of();
+    public SortedMap<String, String> directives = new TreeMap<>();
 
-    SortedMap<String, String> podAnnotations = new TreeMap<>();
+    public SortedMap<String, String> podAnnotations = new TreeMap<>();
 
     private final Map<Beliefs, Beliefs> shared = new HashMap<>();
 
@@ -88,12 +96,12 @@ final class Scene {
         this.replicas = replicas;
     }
 
-    static Scene of(int shards, int replicas) {
+    public static Scene of(int shards, int replicas) {
         return new Scene(shards, replicas);
     }
 
     /** Every member that the wish asks for, running and reachable, knowing nobody and owning nothing. */
-    Scene withFreshNodes() {
+    public Scene withFreshNodes() {
         for (int shard = 0; shard < shards; shard++) {
             for (int ordinal = 0; ordinal <= replicas; ordinal++) {
                 nodes.add(new SceneNode(this, shard, ordinal));
@@ -103,7 +111,7 @@ final class Scene {
     }
 
     /** A formed cluster in perfect order, Active before. */
-    static Scene active(int shards, int replicas) {
+    public static Scene active(int shards, int replicas) {
         Scene scene = Scene.of(shards, replicas).withFreshNodes();
         scene.formed = true;
         scene.published = Optional.of(ClusterState.ACTIVE);
@@ -120,38 +128,38 @@ final class Scene {
         return scene;
     }
 
-    SceneNode node(int shard, int ordinal) {
+    public SceneNode node(int shard, int ordinal) {
         return nodes.stream()
                 .filter(node -> node.shard == shard && node.ordinal == ordinal)
                 .reduce((first, second) -> second)
                 .orElseThrow();
     }
 
-    SceneNode node(NodeId id) {
+    public SceneNode node(NodeId id) {
         return nodes.stream().filter(node -> node.id.equals(id)).findFirst().orElseThrow();
     }
 
-    SceneNode node(NodeName name) {
+    public SceneNode node(NodeName name) {
         return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
     }
 
     /** Greater than that of anybody. */
-    long nextEpoch() {
+    public long nextEpoch() {
         return 1 + nodes.stream().mapToLong(node -> node.epoch).max().orElse(0);
     }
 
-    SceneNode add(int shard, int ordinal) {
+    public SceneNode add(int shard, int ordinal) {
         SceneNode node = new SceneNode(this, shard, ordinal);
         nodes.add(node);
         return node;
     }
 
     /** Nodes that believe the same are given the same object, as adapters do. */
-    Beliefs beliefs(Beliefs beliefs) {
+    public Beliefs beliefs(Beliefs beliefs) {
         return shared.computeIfAbsent(beliefs, same -> same);
     }
 
-    ClusterSpec spec() {
+    public ClusterSpec spec() {
         return new ClusterSpec(
                 KEY,
                 generation,
@@ -167,11 +175,11 @@ final class Scene {
                 podAnnotations);
     }
 
-    AclFile accessFile() {
+    public AclFile accessFile() {
         return AccessFile.render(List.of(), CREDENTIALS);
     }
 
-    ClusterDeclaration declaration() {
+    public ClusterDeclaration declaration() {
         return new ClusterDeclaration(
                 KEY,
                 uid,
@@ -191,7 +199,7 @@ final class Scene {
                 paused);
     }
 
-    Observation observation() {
+    public Observation observation() {
         SortedMap<NodeName, NodeRecord> records = new TreeMap<>();
         SortedMap<NodeName, PodView> pods = new TreeMap<>();
         SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
@@ -223,19 +231,19 @@ final class Scene {
     }
 
     /** Everything that the planner is given. */
-    record Input(
+    public record Input(
             ClusterDeclaration declaration,
             Resolution resolution,
             Observation observation,
             Optional<ClusterStatus> published,
             Ledger ledger,
             Instant now) {
-        Plan plan() {
+        public Plan plan() {
             return Planner.plan(declaration, resolution, observation, published, ledger, now);
         }
     }
 
-    Input input() {
+    public Input input() {
         Resolution resolution =
                 unusable.<Resolution>map(Resolution.Unusable::new).orElseGet(() -> new Resolution.Resolved(spec()));
         Optional<ClusterStatus> status = told.or(() -> published.map(state -> new ClusterStatus(
@@ -243,12 +251,12 @@ final class Scene {
         return new Input(declaration(), resolution, observation(), status, ledger, now);
     }
 
-    Plan plan() {
+    public Plan plan() {
         return input().plan();
     }
 
     /** Plans, and says why. */
-    Explanation explain() {
+    public Explanation explain() {
         Input input = input();
         return Planner.explain(
                 input.declaration(),
@@ -260,7 +268,7 @@ final class Scene {
     }
 
     /** Plans with this status published. */
-    Plan plan(ClusterStatus told) {
+    public Plan plan(ClusterStatus told) {
         Input input = input();
         return new Input(
                         input.declaration(),
@@ -273,17 +281,17 @@ final class Scene {
     }
 
     /** Plans, and remembers for the next plan what the planner wants remembered. */
-    Plan planAndRemember() {
+    public Plan planAndRemember() {
         Plan plan = plan();
         ledger = plan.ledger();
         return plan;
     }
 
-    static ShardId shard(int index) {
+    public static ShardId shard(int index) {
         return new ShardId(index);
     }
 
-    static SortedMap<String, String> sorted(Map<String, String> map) {
+    public static SortedMap<String, String> sorted(Map<String, String> map) {
         return new TreeMap<>(map);
     }
 }

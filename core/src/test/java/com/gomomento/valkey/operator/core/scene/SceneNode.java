@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.core.plan;
+package com.gomomento.valkey.operator.core.scene;
 
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -16,6 +16,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import java.time.Duration;
@@ -28,108 +30,108 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One member of a {@link Scene}. Its fields are bent by tests before they plan. */
-final class SceneNode {
+public final class SceneNode {
 
-    final int shard;
-    final int ordinal;
-    final NodeName name;
-    NodeId id;
-    String podUid;
-    String ip;
-    boolean recorded = true;
-    boolean podExists = true;
+    public final int shard;
+    public final int ordinal;
+    public final NodeName name;
+    public NodeId id;
+    public String podUid;
+    public String ip;
+    public boolean recorded = true;
+    public boolean podExists = true;
 
     /** Its server is there whatever became of its pod. */
-    boolean runsOn;
+    public boolean runsOn;
 
-    boolean asked = true;
+    public boolean asked = true;
 
     /** Whether the ValkeyNode already names the pod and the id. */
-    boolean noted = true;
+    public boolean noted = true;
 
     /** Another pod that the ValkeyNode names instead. */
-    Optional<String> notedPodUid = Optional.empty();
+    public Optional<String> notedPodUid = Optional.empty();
 
     /** Status of its ValkeyNode, if it is not what the operator would have written of this node by now. */
-    Optional<NodeRecord.Status> written = Optional.empty();
+    public Optional<NodeRecord.Status> written = Optional.empty();
 
-    boolean joined;
-    boolean met;
-    boolean ready = true;
-    Optional<Instant> unreadySince = Optional.empty();
-    boolean terminating;
+    public boolean joined;
+    public boolean met;
+    public boolean ready = true;
+    public Optional<Instant> unreadySince = Optional.empty();
+    public boolean terminating;
     /** By when it is to have ended, if it is {@link #terminating}. */
     private static final int BYTES_A_COMMAND = 3500;
 
-    Instant deadline = Scene.NOW.plusSeconds(30);
+    public Instant deadline = Scene.NOW.plusSeconds(30);
 
-    String machine;
-    boolean answers = true;
-    boolean hangs;
-    boolean accepts;
+    public String machine;
+    public boolean answers = true;
+    public boolean hangs;
+    public boolean accepts;
 
     /** Its server says that it loads its data, and nothing else. */
-    boolean loads;
+    public boolean loads;
 
-    boolean linkUp = true;
-    boolean syncing;
+    public boolean linkUp = true;
+    public boolean syncing;
 
     /** Whether it has ever been in sync. */
-    boolean copied = true;
+    public boolean copied = true;
 
     /** For how long its link is down, if it is. */
-    long downSeconds;
+    public long downSeconds;
 
-    boolean clusterOk = true;
-    PodView.Phase phase = PodView.Phase.RUNNING;
-    Optional<NodeName> replaces = Optional.empty();
-    Optional<PodView.Trouble> trouble = Optional.empty();
-    Optional<PodView.Exit> exit = Optional.empty();
-    Optional<String> template = Optional.empty();
-    Optional<String> origin = Optional.empty();
-    Optional<String> resources = Optional.empty();
-    Optional<Placement> placement = Optional.empty();
-    Optional<String> access = Optional.empty();
+    public boolean clusterOk = true;
+    public PodView.Phase phase = PodView.Phase.RUNNING;
+    public Optional<NodeName> replaces = Optional.empty();
+    public Optional<PodView.Trouble> trouble = Optional.empty();
+    public Optional<PodView.Exit> exit = Optional.empty();
+    public Optional<String> template = Optional.empty();
+    public Optional<String> origin = Optional.empty();
+    public Optional<String> resources = Optional.empty();
+    public Optional<Placement> placement = Optional.empty();
+    public Optional<String> access = Optional.empty();
 
     /** What its server may use; empty in a Kubernetes that can't change it while the pod runs. */
-    Optional<PodView.Sizing> sizing = Optional.empty();
+    public Optional<PodView.Sizing> sizing = Optional.empty();
 
-    PodDetails details = PodDetails.NONE;
-    Optional<String> directives = Optional.empty();
-    Optional<String> told = Optional.empty();
+    public PodDetails details = PodDetails.NONE;
+    public Optional<String> directives = Optional.empty();
+    public Optional<String> told = Optional.empty();
 
     /** Its pod is of a release of the operator that noted nothing on it. */
-    boolean ofOldRelease;
+    public boolean ofOldRelease;
 
     /** Directives as its server tells them. */
-    SortedMap<String, String> tells = new TreeMap<>();
+    public SortedMap<String, String> tells = new TreeMap<>();
 
-    Optional<SceneNode> follows = Optional.empty();
-    String version = "9.1.2";
-    String image = "docker.io/valkey/valkey:9.1.2";
-    SlotSet slots = SlotSet.EMPTY;
-    long epoch;
-    Instant createdAt;
+    public Optional<SceneNode> follows = Optional.empty();
+    public String version = "9.1.2";
+    public String image = "docker.io/valkey/valkey:9.1.2";
+    public SlotSet slots = SlotSet.EMPTY;
+    public long epoch;
+    public Instant createdAt;
     /** Annotations of its pod as somebody wrote them, if none of them is to follow the scene. */
-    Optional<SortedMap<String, String>> annotations = Optional.empty();
+    public Optional<SortedMap<String, String>> annotations = Optional.empty();
 
     /** Labels that somebody has changed. */
-    final SortedMap<String, String> wrongLabels = new TreeMap<>();
+    public final SortedMap<String, String> wrongLabels = new TreeMap<>();
 
-    List<SlotMigration> migrations = List.of();
-    long offset;
-    long usedBytes;
+    public List<SlotMigration> migrations = List.of();
+    public long offset;
+    public long usedBytes;
 
     /** What its process holds beyond its data. */
-    long keptBytes;
+    public long keptBytes;
 
     /** Commands that its clients send in a second. */
-    long commands;
+    public long commands;
 
-    long maxBytes;
+    public long maxBytes;
 
     /** Lines of this node's own view that differ from the truth. */
-    final SortedMap<NodeId, Optional<MemberBelief>> delusions = new TreeMap<>();
+    public final SortedMap<NodeId, Optional<MemberBelief>> delusions = new TreeMap<>();
 
     private final Scene scene;
 
@@ -141,7 +143,7 @@ final class SceneNode {
                 new NodeName("cache-%05x".formatted(shard * 16 + ordinal + 256 * generationOf(scene, shard, ordinal))));
     }
 
-    SceneNode(Scene scene, int shard, int ordinal, NodeName name) {
+    public SceneNode(Scene scene, int shard, int ordinal, NodeName name) {
         this.scene = scene;
         this.shard = shard;
         this.ordinal = ordinal;
@@ -162,7 +164,7 @@ final class SceneNode {
     }
 
     /** Ended by itself. */
-    SceneNode died(String reason, int exitCode, String message) {
+    public SceneNode died(String reason, int exitCode, String message) {
         phase = PodView.Phase.FAILED;
         ready = false;
         exit = Optional.of(new PodView.Exit(reason, Optional.of(exitCode), message));
@@ -170,7 +172,7 @@ final class SceneNode {
     }
 
     /** Its pod is there, and Kubernetes says why its server can't start. */
-    SceneNode blocked(PodView.Trouble why) {
+    public SceneNode blocked(PodView.Trouble why) {
         noted = false;
         phase = PodView.Phase.PENDING;
         trouble = Optional.of(why);
@@ -178,7 +180,7 @@ final class SceneNode {
     }
 
     /** It owns what another had, by election or because it was told to. */
-    SceneNode succeeds(SceneNode former, long newEpoch) {
+    public SceneNode succeeds(SceneNode former, long newEpoch) {
         follows = Optional.empty();
         slots = former.slots;
         epoch = newEpoch;
@@ -187,26 +189,26 @@ final class SceneNode {
     }
 
     /** Deleted from Kubernetes, by whoever. */
-    SceneNode vanished() {
+    public SceneNode vanished() {
         podExists = false;
         return this;
     }
 
     /** Its pod runs, and neither the operator nor its peers hear of its server. */
-    SceneNode frozen() {
+    public SceneNode frozen() {
         answers = false;
         hangs = true;
         return this;
     }
 
     /** As {@link #frozen()}, though its machine takes connections: it is the process that hangs. */
-    SceneNode hung() {
+    public SceneNode hung() {
         accepts = true;
         return frozen();
     }
 
     /** Joined for good: introduced, following, written down. */
-    SceneNode joinedUnder(SceneNode primary) {
+    public SceneNode joinedUnder(SceneNode primary) {
         met = true;
         joined = true;
         follows = Optional.of(primary);
@@ -214,18 +216,18 @@ final class SceneNode {
     }
 
     /** Whether its server runs and hears its peers. */
-    boolean inTouch() {
+    public boolean inTouch() {
         return !hangs && (runsOn || (podExists && phase == PodView.Phase.RUNNING));
     }
 
     /** All others of its shard. */
-    List<SceneNode> mates() {
+    public List<SceneNode> mates() {
         return scene.nodes.stream()
                 .filter(node -> node.shard == shard && node != this)
                 .toList();
     }
 
-    Optional<NodeRecord> record() {
+    public Optional<NodeRecord> record() {
         if (!recorded) {
             return Optional.empty();
         }
@@ -260,7 +262,7 @@ final class SceneNode {
         return labels;
     }
 
-    Optional<PodView> pod() {
+    public Optional<PodView> pod() {
         if (!podExists) {
             return Optional.empty();
         }
@@ -321,7 +323,7 @@ final class SceneNode {
         return annotations;
     }
 
-    NodeReport report() {
+    public NodeReport report() {
         boolean ends = terminating && scene.now.isBefore(deadline);
         boolean there = runsOn || (podExists && phase == PodView.Phase.RUNNING && !ends);
         if (!asked || !there) {
@@ -371,7 +373,7 @@ final class SceneNode {
     }
 
     /** How all others see this node. */
-    MemberBelief line() {
+    public MemberBelief line() {
         boolean dead = !runsOn && (hangs || !podExists || phase != PodView.Phase.RUNNING);
         return new MemberBelief(
                 id,

@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.core.plan;
+package com.gomomento.valkey.operator.core.rescue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +7,9 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.rescue.Evidence;
-import com.gomomento.valkey.operator.core.rescue.Judge;
-import com.gomomento.valkey.operator.core.rescue.Suspect;
-import com.gomomento.valkey.operator.core.rescue.Verdict;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package com.gomomento.valkey.operator.core.plan;
+package com.gomomento.valkey.operator.core.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +11,13 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
+import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -29,21 +29,21 @@ import java.util.stream.Stream;
  */
 final class Signatures {
 
-    /** The planner's rooms: public so that they can see each other, and promised to nobody. */
-    private static final String ROOMS = "com.gomomento.valkey.operator.core.plan.";
+    /** The rooms of planner and loop: public so that they can see each other, and promised to nobody. */
+    private static final String ROOMS = ".*\\.core\\.(plan|reconcile)\\..*";
 
     private Signatures() {}
 
     /**
      * Returns one line per type, which begins with its full name, and one line per member, which begins with the type's
-     * name and {@code #}. Leaves out the packages below {@code core.plan}.
+     * name and {@code #}. Leaves out the packages below {@code core.plan} and {@code core.reconcile}.
      */
     static List<String> of(Path classes) throws IOException {
         SortedMap<String, List<String>> byType = new TreeMap<>();
         try (Stream<Path> files = Files.walk(classes)) {
             files.filter(file -> file.toString().endsWith(".class"))
                     .map(file -> load(classes.relativize(file)))
-                    .filter(type -> !type.getPackageName().startsWith(ROOMS))
+                    .filter(type -> !type.getPackageName().matches(ROOMS))
                     .filter(Signatures::accessible)
                     .forEach(type -> byType.put(type.getName().replace('$', '.'), lines(type)));
         }

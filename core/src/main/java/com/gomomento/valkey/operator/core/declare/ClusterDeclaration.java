@@ -196,7 +196,7 @@ public record ClusterDeclaration(
         return with(Optional.of(at), rotation, dnsDomain, requests);
     }
 
-    /** Returns a copy with what neither spec nor status say. */
+    /** Returns a copy with this value of the annotation {@code rotate-credentials}, and this DNS domain. */
     public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
         return with(formedAt, otherRotation, otherDomain, requests);
     }

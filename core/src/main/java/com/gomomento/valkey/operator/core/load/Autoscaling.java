@@ -25,6 +25,8 @@ public record Autoscaling(
         Timing scaleIn,
         boolean scaleInDisabled) {
 
+    private static final int MOST_MEMBERS = 500;
+
     /** Throws {@link IllegalArgumentException} for a value outside of its range. */
     public Autoscaling {
         Check.atLeast("spec.autoscaling.minShards", 1, minShards);
@@ -33,6 +35,16 @@ public record Autoscaling(
                 .forEach(target -> Check.that(
                         target >= 1 && target <= 100,
                         "a target of spec.autoscaling is " + target + ", allowed is 1 to 100"));
+    }
+
+    /** Returns the most shards with which a cluster stays within 500 members. */
+    public static int mostShards(int replicasPerShard) {
+        return MOST_MEMBERS / Math.clamp(1L + replicasPerShard, 1, MOST_MEMBERS);
+    }
+
+    /** Returns the number of shards in force. {@code spec.shards} counts only until the operator has stored a size of its own. */
+    public int inForce(int specShards, Optional<Scale> stored) {
+        return bounded(stored.map(Scale::shards).orElse(specShards));
     }
 
     /** Returns the nearest number of shards that the bounds allow. */

@@ -2,10 +2,7 @@ package com.gomomento.valkey.operator.core.plan;
 
 import java.time.Duration;
 
-/**
- * One idempotent step. Actions of one plan are independent of each other: an executor may run them in any order or at the
- * same time.
- */
+/** One idempotent step. {@link Plan#batches} says in which order the actions of a plan must run. */
 public sealed interface Action permits KubernetesAction, ResizePod, ValkeyAction {
 
     /**

@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The next step for one cluster.
  *
- * @param actions what to do; the actions are independent of each other
+ * @param actions what to do. The planner lists them in an order that is safe to run one by one; {@link #batches} says which may run at
+ *     the same time.
  * @param status what to tell users
  * @param requeueAfter when to look again, if nothing wakes the loop before
  * @param reasons everything that is wrong, worst first
@@ -41,5 +42,13 @@ public record Plan(
             List<Journal.Entry> events,
             Ledger ledger) {
         this(actions, status, requeueAfter, reasons, events, ledger, List.of());
+    }
+
+    /**
+     * Returns the actions in batches, none of them empty. Finish each batch before you begin the next. The actions of one batch may run
+     * in any order, or at the same time.
+     */
+    public List<List<Action>> batches() {
+        return Batches.of(actions);
     }
 }

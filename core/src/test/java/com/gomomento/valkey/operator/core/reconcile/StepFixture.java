@@ -35,10 +35,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A step between ports that say what each test has them say, and that keep what they are told. */
-abstract class StepFixture {
+public abstract class StepFixture {
 
     static final ClusterKey KEY = new ClusterKey("shop", "cache");
-    static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
+    public static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
     static final NodeName NAME = new NodeName("cache-00001");
     static final NodeId ME = new NodeId("%040x".formatted(1));
     static final NodeId PRIMARY = new NodeId("%040x".formatted(2));
@@ -105,7 +105,7 @@ abstract class StepFixture {
         return new KubernetesPort.Present(declaration, catalog, view, Optional.empty());
     }
 
-    static PodView pod(String name, PodView.Phase phase, boolean terminating, Optional<String> ip) {
+    public static PodView pod(String name, PodView.Phase phase, boolean terminating, Optional<String> ip) {
         return new PodView(
                 new NodeName(name),
                 "uid-" + name,

@@ -14,8 +14,6 @@ import java.util.Optional;
  */
 public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optional<Scale> scale) {
 
-    private static final int MOST_MEMBERS = 500;
-
     /** Reads a ValkeyCluster that {@link ResourceDecoder#cluster} finds usable. */
     public static ShardFields of(CustomObject cluster) {
         Fields root = Fields.root(cluster.content());
@@ -29,15 +27,12 @@ public record ShardFields(int shards, Optional<Autoscaling> autoscaling, Optiona
 
     /** Returns the size in force. With autoscaling, {@code spec.shards} is only the first one. */
     int inForce() {
-        return autoscaling
-                .map(bounds -> bounds.bounded(scale.map(Scale::shards).orElse(shards)))
-                .orElse(shards);
+        return autoscaling.map(bounds -> bounds.inForce(shards, scale)).orElse(shards);
     }
 
     private static Autoscaling autoscaling(Fields spec) {
         Fields fields = spec.object("autoscaling");
-        int most =
-                MOST_MEMBERS / Math.clamp(1L + spec.integer("replicasPerShard").orElse(0), 1, MOST_MEMBERS);
+        int most = Autoscaling.mostShards(spec.integer("replicasPerShard").orElse(0));
         return new Autoscaling(
                 Math.min(most, fields.requiredInteger("minShards")),
                 Math.min(most, fields.requiredInteger("maxShards")),

@@ -1,0 +1,49 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Puts the actions of a plan into the order in which a crash between any two of them is harmless. */
+final class Batches {
+    /** The batches, in the order in which they run. */
+    private enum Stage {
+        /** If the operator crashed between a new pod and the budget that counts it, Kubernetes could evict a last copy. */
+        BUDGET_FOR_NEW_PODS,
+        WRITES,
+        RESIZES,
+        DELETIONS,
+        /** A claim is right only while no other server has the slots, so it must not wait behind slower commands. */
+        CLAIMS,
+        COMMANDS
+    }
+
+    private Batches() {}
+
+    static List<List<Action>> of(List<Action> actions) {
+        boolean createsPods = actions.stream().anyMatch(KubernetesAction.CreateMember.class::isInstance);
+        Map<Stage, List<Action>> batches = actions.stream()
+                .collect(Collectors.groupingBy(
+                        action -> stage(action, createsPods),
+                        () -> new EnumMap<>(Stage.class),
+                        Collectors.toUnmodifiableList()));
+        return List.copyOf(batches.values());
+    }
+
+    /** Returns the actions of all batches in one list. */
+    static List<Action> ordered(List<Action> actions) {
+        return of(actions).stream().flatMap(List::stream).toList();
+    }
+
+    private static Stage stage(Action action, boolean createsPods) {
+        return switch (action) {
+            case KubernetesAction.ApplyDisruptionBudget _ when createsPods -> Stage.BUDGET_FOR_NEW_PODS;
+            case KubernetesAction.DeletePod _ -> Stage.DELETIONS;
+            case KubernetesAction _ -> Stage.WRITES;
+            case ResizePod _ -> Stage.RESIZES;
+            case ValkeyAction.ClaimSlots _ -> Stage.CLAIMS;
+            case ValkeyAction _ -> Stage.COMMANDS;
+        };
+    }
+}

@@ -1,0 +1,74 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What one step knows about a cluster when it turns to users and certificates.
+ *
+ * @param servers the reports of the servers that have answered
+ */
+record AccessFacts(
+        ClusterDeclaration declaration, Catalog catalog, KubernetesView view, SortedMap<NodeName, Reachable> servers) {
+
+    static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
+        SortedMap<NodeName, Reachable> servers = new TreeMap<>();
+        reports.forEach((name, report) -> {
+            if (report instanceof Reachable server) {
+                servers.put(name, server);
+            }
+        });
+        return new AccessFacts(cluster.declaration(), cluster.catalog(), cluster.view(), servers);
+    }
+
+    NodeId id(NodeName server) {
+        return Objects.requireNonNull(servers.get(server)).id();
+    }
+
+    /** True if a member has answered with this node id. What is remembered of any other server does not count. */
+    boolean answersAs(NodeName member, NodeId server) {
+        return servers.containsKey(member) && id(member).equals(server);
+    }
+
+    /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */
+    boolean isAdopted(NodeName member) {
+        return Optional.ofNullable(view().pods().get(member))
+                .filter(pod -> pod.annotations().containsKey(Markers.ADOPTED))
+                .isPresent();
+    }
+
+    /** Returns the members whose servers run, or may be reading their files just now. */
+    Set<NodeName> members() {
+        Set<NodeName> members = new TreeSet<>(servers.keySet());
+        view().pods().values().stream()
+                .filter(pod -> !pod.finished()
+                        && !pod.terminating()
+                        && pod.trouble()
+                                .filter(trouble -> !(trouble instanceof PodView.Unclaimed))
+                                .isEmpty())
+                .forEach(pod -> members.add(pod.name()));
+        return members;
+    }
+
+    /** True if a member's pod notes that it has this file. */
+    boolean notes(NodeName member, Fingerprint file) {
+        return Optional.ofNullable(view().pods().get(member))
+                .filter(pod -> file.hex().equals(pod.annotations().get(Markers.ACCESS)))
+                .isPresent();
+    }
+}

@@ -1,0 +1,62 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Keeps the users and certificates of running servers. It asks each server, changes it and asks again. The planner gets the result. */
+public final class AccessStep {
+    private AccessStep() {}
+
+    /** What the planner is told, and what is remembered. */
+    public record Result(AccessReport report, Ledger ledger) {}
+
+    public static Result run(
+            Context context,
+            KubernetesPort kubernetes,
+            KubernetesPort.Present cluster,
+            Resolution resolution,
+            SortedMap<NodeName, NodeReport> reports,
+            Ledger ledger) {
+        ClusterDeclaration declaration = cluster.declaration();
+        if (cluster.view().isCollected(declaration)) {
+            return new Result(AccessReport.NONE, ledger);
+        }
+        AccessFacts facts = AccessFacts.of(cluster, reports);
+        Findings findings = new Findings(context.key());
+        ChangeGate gate = new ChangeGate(kubernetes, cluster);
+        SecretWriter secrets = new SecretWriter(
+                context, write -> kubernetes.write(declaration, write), gate, findings, ledger.refusals());
+        if (resolution instanceof Resolution.Unusable) {
+            // Log alerts that were written for v0.6 match these words.
+            SpecResolver.errorsOfV06(declaration, cluster.catalog())
+                    .forEach(error ->
+                            findings.warn("operator.controller", "reference cannot be resolved", "error", error));
+        }
+        AccessLedger known = ledger.access();
+        Optional<UsersStep> users =
+                context.valkey().users().map(port -> new UsersStep(context, port, facts, gate, findings, known));
+        Optional<TlsStep> tls = context.valkey()
+                .tls()
+                .filter(_ -> declaration.tlsSecret().isPresent())
+                .map(port -> new TlsStep(context, port, facts, gate, findings, known));
+        Optional<AccessReport.Users> ofUsers = users.map(step -> step.run(resolution, secrets));
+        Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(secrets));
+        Ledger next = ledger.withAccess(new AccessLedger(
+                users.map(UsersStep::checks).orElse(known.users()),
+                users.map(UsersStep::rulings).orElse(known.rulings()),
+                tls.map(TlsStep::checks).orElse(known.certificates()),
+                tls.flatMap(TlsStep::mounted)));
+        return new Result(findings.report(ofUsers, ofTls), secrets.noteIn(next));
+    }
+}

@@ -1,0 +1,139 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.access.AccessMessages;
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Ruling;
+import com.gomomento.valkey.operator.core.declare.References;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Asks servers what they make of permissions. Servers of one image with the same modules say the same, so one of them is asked once. */
+final class AclRuleCheck {
+    /** If this many servers of a kind give no ruling, the next step tries again. */
+    private static final int TRIES = 2;
+
+    private final Context context;
+    private final AccessFacts facts;
+    private final UsersPort port;
+    private final SortedMap<String, SortedMap<String, Ruling>> known = new TreeMap<>();
+    private final SortedMap<String, List<NodeName>> kinds = new TreeMap<>();
+    private final Set<String> used = new HashSet<>();
+
+    AclRuleCheck(Context context, UsersPort port, AccessFacts facts, AccessLedger ledger) {
+        this.context = context;
+        this.facts = facts;
+        this.port = port;
+        ledger.rulings().forEach((kind, rulings) -> known.put(kind, new TreeMap<>(rulings)));
+        // Servers that have been given users before come first, because they surely let the operator try.
+        facts.servers().keySet().stream()
+                .sorted(Comparator.comparing(
+                        name -> Optional.ofNullable(ledger.users().get(name))
+                                .filter(check -> check.failure().isEmpty())
+                                .isEmpty()))
+                .forEach(name -> kinds.computeIfAbsent(kind(name), _ -> new ArrayList<>())
+                        .add(name));
+    }
+
+    /** True if servers of every kind that answers have ruled on all these users. */
+    boolean judged(List<Account> accounts) {
+        return !kinds.isEmpty()
+                && kinds.values().stream()
+                        .allMatch(servers -> servers.stream().limit(TRIES).anyMatch(server -> ask(server, accounts)));
+    }
+
+    /** Returns a sentence for each rule of these users that a server has refused. */
+    List<Reason> refusals(List<Account> accounts) {
+        SortedMap<String, Reason> byRule = new TreeMap<>();
+        for (List<NodeName> servers : kinds.values()) {
+            SortedMap<String, Ruling> rulings = of(servers.getFirst());
+            for (Account account : accounts) {
+                for (String permission : account.permissions()) {
+                    if (rulings.get(permission) instanceof Ruling.Refused refused) {
+                        byRule.computeIfAbsent(
+                                refused.rule(),
+                                rule -> AccessMessages.refusedRule(
+                                        account.name(),
+                                        References.rolesWith(rule, facts.declaration(), facts.catalog()),
+                                        refused,
+                                        version(servers.getFirst())));
+                    }
+                }
+            }
+        }
+        return List.copyOf(byRule.values());
+    }
+
+    /** Returns these users as a server would list them; empty if it does not say. A permission that it refuses stays as it is. */
+    Optional<List<Account>> asListed(NodeName server, List<Account> accounts) {
+        if (!ask(server, accounts)) {
+            return Optional.empty();
+        }
+        SortedMap<String, Ruling> rulings = of(server);
+        return Optional.of(accounts.stream()
+                .map(account -> new Account(
+                        account.name(),
+                        account.logins(),
+                        account.permissions().stream()
+                                .map(rules ->
+                                        rulings.get(rules) instanceof Ruling.Accepted(String wording) ? wording : rules)
+                                .toList()))
+                .toList());
+    }
+
+    /** Forgets the rulings that this step has not needed. */
+    void forgetUnused() {
+        known.keySet().retainAll(kinds.keySet());
+        known.values().forEach(rulings -> rulings.keySet().retainAll(used));
+    }
+
+    SortedMap<String, SortedMap<String, Ruling>> known() {
+        return known;
+    }
+
+    private boolean ask(NodeName server, List<Account> accounts) {
+        SortedMap<String, Ruling> rulings = of(server);
+        accounts.forEach(account -> used.addAll(account.permissions()));
+        List<String> unknown = accounts.stream()
+                .flatMap(account -> account.permissions().stream())
+                .filter(rules -> !rulings.containsKey(rules))
+                .distinct()
+                .toList();
+        if (!unknown.isEmpty()) {
+            rulings.putAll(port.judge(context.target(server), unknown));
+        }
+        return rulings.keySet().containsAll(unknown);
+    }
+
+    private SortedMap<String, Ruling> of(NodeName server) {
+        return known.computeIfAbsent(kind(server), _ -> new TreeMap<>());
+    }
+
+    private String kind(NodeName server) {
+        return version(server)
+                + Optional.ofNullable(facts.view().pods().get(server))
+                        .map(pod -> pod.image()
+                                + pod.annotations()
+                                        .getOrDefault(Markers.DIRECTIVES, "")
+                                        .lines()
+                                        .filter(line -> line.startsWith("loadmodule ") || line.startsWith("acl-"))
+                                        .toList())
+                        .orElse("");
+    }
+
+    private String version(NodeName server) {
+        return Objects.requireNonNull(facts.servers().get(server)).version();
+    }
+}

@@ -1,0 +1,66 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.AccessMessages;
+import com.gomomento.valkey.operator.core.access.SecretWrite;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Writes the cluster's own Secrets, and pauses after a refusal. */
+final class SecretWriter {
+    private final Context context;
+    private final Function<SecretWrite, ActionResult> apiServer;
+    private final ChangeGate gate;
+    private final Findings findings;
+    private final Map<String, Ledger.Refusal> refusals;
+    private final SortedMap<String, ActionResult> results = new TreeMap<>();
+
+    SecretWriter(
+            Context context,
+            Function<SecretWrite, ActionResult> apiServer,
+            ChangeGate gate,
+            Findings findings,
+            Map<String, Ledger.Refusal> refusals) {
+        this.context = context;
+        this.apiServer = apiServer;
+        this.gate = gate;
+        this.findings = findings;
+        this.refusals = refusals;
+    }
+
+    /** Writes a Secret, unless that was refused a moment ago. Returns true if it is written. */
+    boolean write(SecretWrite write) {
+        String key = write instanceof SecretWrite.MountCertificates
+                ? "apply Secret with TLS files"
+                : "rotate credentials Secret";
+        Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
+        refusal.ifPresent(last -> findings.because(AccessMessages.refused(key, last.reason())));
+        if (refusal.filter(last -> last.retryAt().isAfter(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
+            return false;
+        }
+        ActionResult result = apiServer.apply(write);
+        results.put(key, result);
+        if (result instanceof ActionResult.Applied) {
+            context.journal().record(ActionJournal.entry(context.key(), write));
+        }
+        return result instanceof ActionResult.Applied || result instanceof ActionResult.AlreadyDone;
+    }
+
+    /** Returns the ledger with the refusals of this step. */
+    Ledger noteIn(Ledger ledger) {
+        return results.isEmpty()
+                ? ledger
+                : ledger.withResults(
+                        Refusals.next(ledger.refusals(), results, context.now()),
+                        ledger.pending(),
+                        ledger.directives());
+    }
+}

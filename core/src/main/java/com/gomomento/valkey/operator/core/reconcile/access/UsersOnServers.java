@@ -1,0 +1,262 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.access.AccessMessages;
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.V06Users;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives running servers the users of a file, and believes it only when they list them. */
+final class UsersOnServers {
+    static final String FAILED = "ACL LOAD failed, will retry next tick";
+
+    /** A change by hand is noticed after this time, so that it is undone within a heartbeat. */
+    private static final Duration RECHECK = Duration.ofSeconds(15);
+
+    /** The lists of many servers with many users would not fit into the operator's heap together. */
+    private static final int AT_ONCE = 32;
+
+    private static final int LONGEST_NAMES = 40_000;
+
+    private final Context context;
+    private final UsersPort port;
+    private final AccessFacts facts;
+    private final ChangeGate gate;
+    private final Findings findings;
+    private final AclRuleCheck rulings;
+    private final SortedMap<NodeName, AccessLedger.UsersCheck> checks;
+
+    UsersOnServers(
+            Context context,
+            UsersPort port,
+            AccessFacts facts,
+            ChangeGate gate,
+            Findings findings,
+            AclRuleCheck rulings,
+            AccessLedger known) {
+        this.context = context;
+        this.port = port;
+        this.facts = facts;
+        this.gate = gate;
+        this.findings = findings;
+        this.rulings = rulings;
+        this.checks = new TreeMap<>(known.users());
+        checks.entrySet()
+                .removeIf(check ->
+                        !facts.answersAs(check.getKey(), check.getValue().server()));
+    }
+
+    SortedMap<NodeName, AccessLedger.UsersCheck> checks() {
+        return checks;
+    }
+
+    /**
+     * Returns the servers that have the file's users afterwards.
+     *
+     * @param settled false if servers are only to be made ready for changes
+     */
+    List<NodeName> keep(AclFile file, Fingerprint fingerprint, boolean settled) {
+        Instant now = context.now();
+        List<NodeName> due = facts.servers().keySet().stream()
+                .filter(name -> check(name, fingerprint)
+                        .filter(check -> check.due().isAfter(now))
+                        .isEmpty())
+                .toList();
+        for (int from = 0; from < due.size(); from += AT_ONCE) {
+            SortedMap<NodeName, ServerUsers> listed =
+                    port.list(context.targets(due.subList(from, Math.min(due.size(), from + AT_ONCE))));
+            listed.forEach((name, users) -> users.excess().ifPresent(why -> tellExcess(name, why, fingerprint)));
+            if (facts.view().aclFile().equals(Optional.of(file))) {
+                load(listed, fingerprint);
+            }
+            if (settled) {
+                change(listed, Account.parseAll(file.users()), fingerprint);
+            }
+        }
+        if (!due.isEmpty()) {
+            rulings.forgetUnused();
+        }
+        List<NodeName> proven = new ArrayList<>();
+        for (NodeName name : facts.servers().keySet()) {
+            check(name, fingerprint)
+                    .ifPresent(check -> check.failure()
+                            .ifPresentOrElse(failure -> tellFailure(name, failure), () -> proven.add(name)));
+        }
+        return settled ? proven : List.of();
+    }
+
+    /** The server is not asked again soon unless it loads its file, because it has to build a large reply each time. */
+    private void tellExcess(NodeName server, String why, Fingerprint file) {
+        note(server, file, Optional.of(why));
+        findings.because(AccessMessages.excessiveUsers(server, why));
+        findings.warn(
+                ActionJournal.ACL, "users of a server are too large to read", "node", server.value(), "error", why);
+    }
+
+    /**
+     * Lets servers read their file if the operator may not change their users, or can't read them. The file has that right, once it is
+     * delivered, and loading it removes all other users.
+     */
+    private void load(SortedMap<NodeName, ServerUsers> listed, Fingerprint file) {
+        SortedMap<NodeName, ServerUsers> before = new TreeMap<>(listed);
+        before.values().removeIf(ServerUsers::changeable);
+        if (before.isEmpty() || !ChangeGate.isOpen(facts.declaration())) {
+            return;
+        }
+        before.keySet().forEach(findings::awaitsFiles);
+        checks.keySet().removeAll(before.keySet());
+        List<Target> targets = context.targets(before.keySet());
+        port.load(targets).forEach((name, result) -> {
+            if (result instanceof ActionResult.Rejected(String reason)) {
+                note(name, file, Optional.of(reason));
+            }
+        });
+        SortedMap<NodeName, ServerUsers.Changes> revoked = new TreeMap<>();
+        port.list(targets).forEach((name, after) -> {
+            after.excess().ifPresent(why -> checks.computeIfAbsent(name, _ -> outcome(name, file, Optional.of(why))));
+            List<String> disconnect =
+                    before.getOrDefault(name, after).changesTo(after).disconnect();
+            if (!disconnect.isEmpty()) {
+                revoked.put(name, closing(disconnect));
+            }
+        });
+        send(revoked);
+    }
+
+    private static ServerUsers.Changes closing(List<String> users) {
+        return new ServerUsers.Changes(List.of(), users, List.of(), Optional.empty());
+    }
+
+    private void change(SortedMap<NodeName, ServerUsers> listed, List<Account> accounts, Fingerprint file) {
+        SortedMap<NodeName, ServerUsers.Changes> changes = compare(listed, accounts, file);
+        Set<NodeName> drifted = changes.keySet().stream()
+                .filter(name -> check(name, file)
+                        .filter(check -> check.failure().isEmpty())
+                        .isPresent())
+                .collect(Collectors.toSet());
+        // Connections are closed with the first try. After a failure, they are closed again only once the change has
+        // worked.
+        SortedMap<NodeName, ServerUsers.Changes> closings = new TreeMap<>();
+        changes.replaceAll((name, change) -> {
+            if (change.disconnect().isEmpty()
+                    || check(name, file)
+                            .flatMap(AccessLedger.UsersCheck::failure)
+                            .isEmpty()) {
+                return change;
+            }
+            closings.put(name, closing(change.disconnect()));
+            return new ServerUsers.Changes(change.set(), List.of(), change.delete(), change.replication());
+        });
+        changes.keySet().forEach(name -> checks.remove(name));
+        if (changes.isEmpty() || !gate.isOpenOnFreshInputs()) {
+            return;
+        }
+        SortedMap<NodeName, ActionResult> results = send(changes);
+        Set<NodeName> differing = compare(port.list(context.targets(changes.keySet())), accounts, file)
+                .keySet();
+        closings.keySet().removeAll(differing);
+        if (!closings.isEmpty()) {
+            send(closings);
+        }
+        changes.forEach((name, change) -> {
+            ActionResult result = results.get(name);
+            if (result instanceof ActionResult.Rejected(String reason)) {
+                note(name, file, Optional.of(reason));
+            } else if (result instanceof ActionResult.Applied && differing.contains(name)) {
+                note(name, file, Optional.of("it lists other users than it was given"));
+            } else if (result instanceof ActionResult.Applied) {
+                tell(name, change, drifted.contains(name));
+            }
+        });
+    }
+
+    /** Notes the servers that have these users, and returns what the others lack. */
+    private SortedMap<NodeName, ServerUsers.Changes> compare(
+            SortedMap<NodeName, ServerUsers> listed, List<Account> accounts, Fingerprint file) {
+        Optional<SecretText> replication = facts.view().credentials().map(Credentials::replication);
+        SortedMap<NodeName, ServerUsers.Changes> changes = new TreeMap<>();
+        listed.forEach((name, users) -> Optional.of(users)
+                .filter(ServerUsers::changeable)
+                .flatMap(_ -> rulings.asListed(name, accounts))
+                .map(wanted -> Stream.concat(
+                                wanted.stream(),
+                                users.accounts().stream()
+                                        .filter(user ->
+                                                user.name().startsWith(V06Users.PREFIX) && facts.isAdopted(name)))
+                        .toList())
+                .map(wanted -> users.changesTo(new ServerUsers(wanted, replication)))
+                .ifPresent(change -> {
+                    if (change.isEmpty()) {
+                        note(name, file, Optional.empty());
+                    } else {
+                        changes.put(name, change);
+                    }
+                }));
+        return changes;
+    }
+
+    private SortedMap<NodeName, ActionResult> send(SortedMap<NodeName, ServerUsers.Changes> changes) {
+        return port.change(context.targets(changes.keySet()), name -> Objects.requireNonNull(changes.get(name)));
+    }
+
+    private void tell(NodeName server, ServerUsers.Changes changes, boolean drifted) {
+        context.tell(
+                drifted ? Journal.Level.WARN : Journal.Level.INFO,
+                ActionJournal.ACL,
+                drifted ? "users were changed by somebody else, setting them back" : "users set at run time",
+                "node",
+                server.value(),
+                "set",
+                changes.set().stream().map(Account::name).collect(Collectors.joining(",")),
+                "deleted",
+                shortened(String.join(",", changes.delete())),
+                "disconnected",
+                String.join(",", changes.disconnect()));
+    }
+
+    /** The names of users that somebody made by hand have any length. */
+    private static String shortened(String names) {
+        return names.length() <= LONGEST_NAMES ? names : names.substring(0, LONGEST_NAMES) + "...";
+    }
+
+    private void tellFailure(NodeName server, String failure) {
+        findings.because(AccessMessages.refused("set users on " + server, failure));
+        findings.warn(ActionJournal.ACL, FAILED, "node", server.value(), "error", failure);
+    }
+
+    private Optional<AccessLedger.UsersCheck> check(NodeName server, Fingerprint file) {
+        return Optional.ofNullable(checks.get(server))
+                .filter(check -> check.file().equals(file));
+    }
+
+    private void note(NodeName server, Fingerprint file, Optional<String> failure) {
+        checks.put(server, outcome(server, file, failure));
+    }
+
+    private AccessLedger.UsersCheck outcome(NodeName server, Fingerprint file, Optional<String> failure) {
+        return new AccessLedger.UsersCheck(facts.id(server), file, context.now().plus(RECHECK), failure);
+    }
+}

@@ -1,0 +1,125 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.access.AccessMessages;
+import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.access.Ruling;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.plan.AccessFile;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/** Gives all servers the users that {@link UserChoice} names, and reports how many servers have them. */
+final class UsersStep {
+    /** So many servers are asked which users are in force. */
+    private static final int SAMPLE = 9;
+
+    private final Context context;
+    private final UsersPort port;
+    private final AccessFacts facts;
+    private final ChangeGate gate;
+    private final Findings findings;
+    private final AclRuleCheck rulings;
+    private final UsersOnServers servers;
+
+    UsersStep(
+            Context context,
+            UsersPort port,
+            AccessFacts facts,
+            ChangeGate gate,
+            Findings findings,
+            AccessLedger known) {
+        this.context = context;
+        this.port = port;
+        this.facts = facts;
+        this.gate = gate;
+        this.findings = findings;
+        this.rulings = new AclRuleCheck(context, port, facts, known);
+        this.servers = new UsersOnServers(context, port, facts, gate, findings, rulings, known);
+    }
+
+    AccessReport.Users run(Resolution resolution, SecretWriter secrets) {
+        KubernetesView view = facts.view();
+        Optional<UserChoice> choice = view.credentials().flatMap(_ -> choose(resolution));
+        if (choice.isEmpty()) {
+            return new AccessReport.Users(view.aclFile(), List.of());
+        }
+        Credentials credentials = view.credentials().orElseThrow();
+        AclFile file = AccessFile.render(choice.get().clients(), credentials, view.rotation());
+        boolean stored = view.aclFile().equals(Optional.of(file));
+        boolean held = !stored && view.aclFile().isPresent() && !gate.isOpenOnFreshInputs();
+        Fingerprint fingerprint = file.fingerprint();
+        List<NodeName> proven = servers.keep(file, fingerprint, choice.get().settled());
+        Set<NodeName> members = facts.members();
+        Set<NodeName> lagging = new TreeSet<>(members);
+        proven.forEach(lagging::remove);
+        if (Rotation.isDue(facts.declaration().rotation(), credentials, view.rotation())) {
+            findings.because(AccessMessages.rotating(lagging));
+            Rotation.step(
+                            facts.declaration().rotation(),
+                            credentials,
+                            view.rotation(),
+                            stored && view.credentialsStored() && lagging.isEmpty())
+                    .ifPresent(secrets::write);
+        }
+        // Other messages tell of a server that starts or is silent, if it has these users as far as anybody knows.
+        lagging.removeIf(name -> !facts.servers().containsKey(name) && facts.notes(name, fingerprint));
+        if (!lagging.isEmpty()) {
+            findings.because(AccessMessages.usersUnderWay(members.size(), lagging));
+        }
+        return new AccessReport.Users(held ? view.aclFile() : Optional.of(file), stored ? proven : List.of());
+    }
+
+    SortedMap<NodeName, AccessLedger.UsersCheck> checks() {
+        return servers.checks();
+    }
+
+    SortedMap<String, SortedMap<String, Ruling>> rulings() {
+        return rulings.known();
+    }
+
+    private Optional<UserChoice> choose(Resolution resolution) {
+        UserChoice.Wanted wanted =
+                resolution instanceof Resolution.Resolved(ClusterSpec spec) ? judge(spec) : new UserChoice.Unusable();
+        return UserChoice.of(wanted, facts, servers.checks()).or(() -> UserChoice.ofMostServers(wanted, sample()));
+    }
+
+    private UserChoice.Wanted judge(ClusterSpec spec) {
+        List<String> lines = AccessFile.clients(spec.acl());
+        if (spec.acl().isEmpty()) {
+            return new UserChoice.Accepted(lines);
+        }
+        List<Account> accounts = Account.parseAll(String.join("\n", lines));
+        if (!rulings.judged(accounts)) {
+            return new UserChoice.Unjudged();
+        }
+        List<Reason> refusals = rulings.refusals(accounts);
+        refusals.forEach(findings::because);
+        refusals.forEach(refusal -> findings.warn(ActionJournal.ACL, UsersOnServers.FAILED, "error", refusal.text()));
+        return refusals.isEmpty() ? new UserChoice.Accepted(lines) : new UserChoice.Unusable();
+    }
+
+    private Collection<ServerUsers> sample() {
+        return port.list(context.targets(
+                        facts.servers().keySet().stream().limit(SAMPLE).toList()))
+                .values();
+    }
+}

@@ -1,0 +1,225 @@
+package com.gomomento.valkey.operator.core.reconcile.adoption;
+
+import com.gomomento.valkey.operator.core.access.Examination;
+import com.gomomento.valkey.operator.core.access.MountedCertificates;
+import com.gomomento.valkey.operator.core.access.Renewal;
+import com.gomomento.valkey.operator.core.access.TlsSecret;
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.plan.AccessFile;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.AdoptionPort;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
+import com.gomomento.valkey.operator.core.reconcile.step.V06Users;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Adopts a running cluster of v0.6. Each call goes as far as it can, and the next one begins at the top:
+ *
+ * <ol>
+ *   <li>The old servers learn this operator's users, by the ACL file that they have mounted.
+ *   <li>Their pods become members of the shards in which they really are.
+ *   <li>The planner takes over. To it, these are outdated members, so it rolls them.
+ *   <li>What only the old pods needed is removed.
+ * </ol>
+ */
+public record Adoption(
+        AdoptionPort port, KubernetesPort kubernetes, ValkeyPort valkey, Journal journal, ZoneSpread zoneSpread) {
+
+    private static final String HOLD = Markers.PREFIX + "hold-adoption";
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+
+    /** Returns when to go on; empty if the cluster is the planner's. */
+    public Optional<Duration> step(ClusterKey key, Instant now) {
+        return port.observe(key).flatMap(old -> {
+            ClusterDeclaration cluster = old.declaration();
+            Optional<List<ActionResult>> undoing = port.undo()
+                    .filter(_ -> !cluster.deleting() && ChangeGate.isOpen(cluster))
+                    .flatMap(undo -> new AdoptionUndo(undo, kubernetes, valkey).step(old, now));
+            if (undoing.isPresent()) {
+                OpenConnections.closeAll(valkey, key);
+                port.tell(
+                        cluster,
+                        AdoptionMessages.undoing(undoing.get().stream()
+                                .flatMap(result -> ActionJournal.error(result).stream())
+                                .findFirst()));
+                return Optional.of(AGAIN);
+            }
+            if (cluster.deleting() || (old.adopted() && old.replaced() && ChangeGate.isOpen(cluster))) {
+                ActionJournal.failure(key, "remove what v0.6 left", port.finish(cluster))
+                        .ifPresent(journal::record);
+            } else if (!old.adopted()) {
+                obstacle(cluster, now)
+                        .ifPresentOrElse(
+                                why -> port.tell(cluster, AdoptionMessages.waiting(why)),
+                                () -> journal.record(ActionJournal.of(
+                                        Journal.Level.INFO, key, "operator.controller", "adopted cluster of v0.6")));
+            }
+            return old.adopted() ? Optional.empty() : Optional.of(AGAIN);
+        });
+    }
+
+    private Optional<String> obstacle(ClusterDeclaration cluster, Instant now) {
+        if (!ChangeGate.isOpen(cluster)) {
+            return Optional.of(AdoptionMessages.held("spec.paused"));
+        }
+        if (cluster.requests().containsKey(HOLD)) {
+            return Optional.of(AdoptionMessages.held(HOLD));
+        }
+        if (cluster.requests().containsKey(Markers.UNDO_ADOPTION)) {
+            return Optional.of(AdoptionMessages.held(Markers.UNDO_ADOPTION));
+        }
+        return switch (port.survey(cluster)) {
+            case AdoptionPort.Unclear(String sentence) -> Optional.of(sentence);
+            case AdoptionPort.Found found -> prepare(cluster, found, now);
+        };
+    }
+
+    /** Nothing is written before it is known that successors can be made. */
+    private Optional<String> prepare(ClusterDeclaration cluster, AdoptionPort.Found found, Instant now) {
+        if (SpecResolver.resolve(cluster, found.catalog(), zoneSpread)
+                instanceof Resolution.Unusable(String sentence)) {
+            return Optional.of(sentence);
+        }
+        Optional<Trust> tls = Optional.empty();
+        if (cluster.tlsSecret().isPresent()) {
+            switch (TlsSecret.validate(cluster, found.catalog(), valkey.tls().orElseThrow()::examine, now)) {
+                case Examination.Faulty(String sentence) -> {
+                    return Optional.of(sentence);
+                }
+                case Examination.Sound sound -> {
+                    MountedCertificates files = Renewal.first(sound, now);
+                    tls = Optional.of(new Trust(cluster.host(), files.trusted(), Optional.of(files.proven())));
+                }
+            }
+        }
+        if (found.credentials().isEmpty()) {
+            return ActionJournal.error(kubernetes
+                            .execute(cluster, List.of(new KubernetesAction.CreateCredentials()))
+                            .getFirst())
+                    .or(() -> Optional.of(AdoptionMessages.PASSWORDS));
+        }
+        return admit(cluster, found, found.credentials().get(), tls);
+    }
+
+    private Optional<String> admit(
+            ClusterDeclaration cluster, AdoptionPort.Found found, Credentials credentials, Optional<Trust> tls) {
+        SortedMap<NodeName, ActionResult> loads =
+                valkey.users().orElseThrow().loadAs(V06Users.OPERATOR, targets(found, found.password(), tls));
+        SortedMap<NodeName, NodeReport> reports = valkey.observe(targets(found, credentials.operator(), tls));
+        Optional<NodeName> silent = reports.keySet().stream()
+                .filter(name -> !(reports.get(name) instanceof Reachable))
+                .findFirst();
+        if (silent.isPresent()) {
+            String file = Stream.concat(
+                            AccessFile.render(List.of(), credentials)
+                                    .users()
+                                    .lines()
+                                    .filter(Adoption::isOurs),
+                            found.users().lines().filter(line -> !isOurs(line)))
+                    .collect(Collectors.joining("\n", "", "\n"));
+            return ActionJournal.error(port.writeUsers(cluster, file))
+                    .or(() -> Optional.of(AdoptionMessages.notAdmitted(
+                            silent.get(),
+                            Optional.ofNullable(loads.get(silent.get())).flatMap(ActionJournal::error))));
+        }
+        Function<NodeRecord, Reachable> server =
+                member -> (Reachable) Objects.requireNonNull(reports.get(member.name()));
+        Set<NodeId> owners = found.running().stream()
+                .map(server)
+                .flatMap(told -> told.view().voters().stream())
+                .map(MemberBelief::id)
+                .collect(Collectors.toSet());
+        return ActionJournal.error(
+                port.adopt(cluster, seat(found.running(), server, owners), found.hasServed() || !owners.isEmpty()));
+    }
+
+    private static boolean isOurs(String line) {
+        return Stream.of(InternalUsers.OPERATOR, InternalUsers.REPLICATION)
+                .anyMatch(user -> line.startsWith("user " + user + " "));
+    }
+
+    private static List<Target> targets(AdoptionPort.Found found, SecretText password, Optional<Trust> tls) {
+        return found.running().stream()
+                .map(member -> new Target(
+                        member.name(),
+                        member.status().podIp().orElseThrow(),
+                        ServerConfig.CLIENT_PORT,
+                        password,
+                        new TreeSet<>(),
+                        tls))
+                .toList();
+    }
+
+    /** A primary and those that follow it are a shard. Shards without slots come last, so they are the first to leave. */
+    private static List<NodeRecord> seat(
+            List<NodeRecord> running, Function<NodeRecord, Reachable> server, Set<NodeId> owners) {
+        Function<NodeRecord, NodeId> primary =
+                server.andThen(told -> told.self().primary().orElse(told.id()));
+        Map<NodeId, List<NodeRecord>> shards = running.stream()
+                .sorted(Comparator.comparing((NodeRecord member) -> !owners.contains(primary.apply(member)))
+                        .thenComparing(NodeRecord::shard)
+                        .thenComparing(NodeRecord::name))
+                .collect(Collectors.groupingBy(primary, LinkedHashMap::new, Collectors.toList()));
+        List<NodeRecord> members = new ArrayList<>();
+        int index = 0;
+        for (List<NodeRecord> shard : shards.values()) {
+            for (NodeRecord old : shard) {
+                Reachable told = server.apply(old);
+                members.add(new NodeRecord(
+                        old.name(),
+                        old.uid(),
+                        false,
+                        new ShardId(index),
+                        shard.indexOf(old),
+                        Optional.empty(),
+                        new NodeRecord.Status(
+                                Lifecycle.JOINING,
+                                Optional.of(told.role()),
+                                old.status().podUid(),
+                                old.status().podIp(),
+                                Optional.of(told.id()))));
+            }
+            index++;
+        }
+        return members;
+    }
+}

@@ -1,0 +1,202 @@
+package com.gomomento.valkey.operator.core.reconcile.load;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.load.Autoscaler;
+import com.gomomento.valkey.operator.core.load.Decision;
+import com.gomomento.valkey.operator.core.load.Scale;
+import com.gomomento.valkey.operator.core.load.ShardLoad;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Gives the {@link Autoscaler} the samples that it may rely on, stores its decision, and tells it. */
+public final class AutoscalingStep {
+
+    private static final String TARGET = "operator.controller.autoscaling";
+
+    /** Kubernetes deletes an Event after an hour, so a reason that lasts is told again before. */
+    private static final Duration REMINDER = Duration.ofMinutes(45);
+
+    private static final Set<Decision.Cause> NEED_A_PERSON =
+            Set.of(Decision.Cause.MAX_SHARDS, Decision.Cause.HOT_SHARD);
+
+    private final LoadPort kubernetes;
+    private final Journal journal;
+    private final Autoscaler autoscaler = new Autoscaler();
+    private final Map<Decision.Cause, Instant> toldAt = new EnumMap<>(Decision.Cause.class);
+    private Optional<LoadPort.Cluster> previous = Optional.empty();
+
+    public AutoscalingStep(LoadPort kubernetes, Journal journal) {
+        this.kubernetes = kubernetes;
+        this.journal = journal;
+    }
+
+    public void run(LoadPort.Cluster cluster, SortedMap<NodeName, Utilization> utilization, Instant now) {
+        previous = previous.filter(earlier ->
+                declaration(earlier).uid().equals(declaration(cluster).uid()));
+        if (!previous.flatMap(LoadPort.Cluster::autoscaling).equals(cluster.autoscaling())) {
+            autoscaler.interrupt();
+            toldAt.clear();
+        }
+        if (cluster.autoscaling().isPresent()) {
+            tellEdit(cluster);
+            switch (decide(cluster, utilization, now)) {
+                case Decision.Change change -> change(cluster, change, now);
+                case Decision.Hold hold -> tell(cluster, hold, now);
+                case Decision.Stay _ -> {}
+            }
+        } else if (cluster.scale().isPresent()) {
+            store(cluster, Optional.empty());
+        }
+        previous = Optional.of(cluster);
+    }
+
+    private Decision decide(LoadPort.Cluster cluster, SortedMap<NodeName, Utilization> utilization, Instant now) {
+        int shards = declaration(cluster).shards();
+        if (cluster.scale().filter(scale -> scale.shards() == shards).isEmpty()) {
+            return new Decision.Change(shards, "minShards and maxShards ask for it");
+        }
+        List<ClusterStatus.Node> nodes = nodes(cluster);
+        Optional<String> unsettled = unsettled(cluster)
+                .or(() -> previous.filter(earlier -> unsettled(earlier).isEmpty()
+                                        && nodes(earlier).equals(nodes))
+                                .isPresent()
+                        ? Optional.empty()
+                        : Optional.of("the cluster has changed since the last sample"));
+        Optional<NodeName> missing = nodes.stream()
+                .map(ClusterStatus.Node::name)
+                .filter(name -> !utilization.containsKey(name))
+                .findFirst();
+        if (missing.isPresent() && unsettled.isEmpty()) {
+            autoscaler.interrupt();
+            return new Decision.Hold(
+                    Decision.Cause.NO_SAMPLE, "the size stays because node " + missing.get() + " has no new sample");
+        }
+        List<ShardLoad> loads = loads(nodes, utilization);
+        if (loads.isEmpty()) {
+            autoscaler.interrupt();
+            return new Decision.Stay();
+        }
+        return autoscaler.decide(
+                cluster.autoscaling().orElseThrow(),
+                loads,
+                cluster.scale().flatMap(Scale::lastScaleTime),
+                unsettled,
+                now);
+    }
+
+    private static Optional<String> unsettled(LoadPort.Cluster cluster) {
+        ClusterDeclaration declared = declaration(cluster);
+        if (!ChangeGate.isOpen(declared)) {
+            return Optional.of("spec.paused is true");
+        }
+        boolean active = cluster.present()
+                .published()
+                .filter(status -> status.state() == ClusterState.ACTIVE
+                        && status.observedGeneration() == declared.generation()
+                        && status.shards() == declared.shards())
+                .isPresent();
+        return active && !declared.deleting() ? Optional.empty() : Optional.of("the cluster is not Active");
+    }
+
+    private static List<ShardLoad> loads(List<ClusterStatus.Node> nodes, SortedMap<NodeName, Utilization> utilization) {
+        SortedMap<ShardId, ShardLoad> loads = new TreeMap<>();
+        for (ClusterStatus.Node node : nodes) {
+            Utilization sample = utilization.get(node.name());
+            if (sample != null) {
+                double memory = node.role().equals(Optional.of(Role.PRIMARY))
+                        ? sample.memoryPercent().orElseThrow()
+                        : 0;
+                loads.merge(
+                        node.shard(),
+                        new ShardLoad(node.shard(), sample.cpuPercent(), memory),
+                        (one, other) -> new ShardLoad(
+                                one.shard(),
+                                Math.max(one.cpuPercent(), other.cpuPercent()),
+                                Math.max(one.memoryPercent(), other.memoryPercent())));
+            }
+        }
+        return List.copyOf(loads.values());
+    }
+
+    private void change(LoadPort.Cluster cluster, Decision.Change change, Instant now) {
+        int from = cluster.scale().map(Scale::shards).orElse(cluster.specShards());
+        int to = change.shards();
+        if (store(cluster, Optional.of(new Scale(to, Optional.of(now).filter(_ -> to != from)))) && to != from) {
+            toldAt.clear();
+            tell(
+                    cluster,
+                    "autoscaling changes the number of shards",
+                    new ClusterEvent(
+                            false,
+                            to > from ? "ScaledOut" : "ScaledIn",
+                            "shards go from " + from + " to " + to + " because " + change.why()));
+        }
+    }
+
+    private boolean store(LoadPort.Cluster cluster, Optional<Scale> scale) {
+        ActionResult result = kubernetes.scale(cluster, scale);
+        ActionJournal.failure(declaration(cluster).key(), "write status.autoscaling", result)
+                .ifPresent(journal::record);
+        return result instanceof ActionResult.Applied;
+    }
+
+    private void tellEdit(LoadPort.Cluster cluster) {
+        int shards = declaration(cluster).shards();
+        if (cluster.specShards() != shards
+                && previous.filter(earlier -> earlier.specShards() != cluster.specShards())
+                        .isPresent()) {
+            tell(
+                    cluster,
+                    "autoscaling ignores spec.shards",
+                    new ClusterEvent(
+                            true,
+                            "ShardsIgnored",
+                            "spec.shards is " + cluster.specShards() + ", but autoscaling keeps " + shards
+                                    + "; change minShards or maxShards, or remove spec.autoscaling"));
+        }
+    }
+
+    private void tell(LoadPort.Cluster cluster, Decision.Hold hold, Instant now) {
+        if (toldAt.getOrDefault(hold.cause(), Instant.MIN).plus(REMINDER).isBefore(now)) {
+            toldAt.put(hold.cause(), now);
+            String reason = hold.cause() == Decision.Cause.HOT_SHARD ? "HotShard" : "ScalingHeld";
+            tell(
+                    cluster,
+                    "autoscaling keeps the number of shards",
+                    new ClusterEvent(NEED_A_PERSON.contains(hold.cause()), reason, hold.sentence()));
+        }
+    }
+
+    private void tell(LoadPort.Cluster cluster, String message, ClusterEvent event) {
+        Journal.Level level = event.warning() ? Journal.Level.WARN : Journal.Level.INFO;
+        journal.record(ActionJournal.of(level, declaration(cluster).key(), TARGET, message, "reason", event.message()));
+        kubernetes.announce(declaration(cluster), event);
+    }
+
+    private static ClusterDeclaration declaration(LoadPort.Cluster cluster) {
+        return cluster.present().declaration();
+    }
+
+    private static List<ClusterStatus.Node> nodes(LoadPort.Cluster cluster) {
+        return cluster.present().published().map(ClusterStatus::nodes).orElse(List.of());
+    }
+}

@@ -1,0 +1,190 @@
+package com.gomomento.valkey.operator.core.reconcile.rescue;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.Listening;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
+import com.gomomento.valkey.operator.core.rescue.Heir;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The failovers of one step that can't wait for a plan: of primaries that are about to end, or have just ended. */
+public final class UrgentFailovers {
+    /** A kubelet reports the end of a container within this time. */
+    private static final Duration REPORTING = Duration.ofSeconds(1);
+
+    /** An election that was asked for is not begun anew within this time. */
+    private static final Duration ELECTION = Duration.ofSeconds(1);
+
+    private final Context context;
+    private final Optional<FailoverPort> port;
+    private final Ledger ledger;
+    private final SortedMap<String, Instant> given = new TreeMap<>();
+
+    public UrgentFailovers(Context context, ClusterDeclaration cluster, Ledger ledger) {
+        this.context = context;
+        this.port = context.valkey().failovers().filter(_ -> ChangeGate.isOpen(cluster));
+        this.ledger = ledger;
+    }
+
+    /** Returns the ledger with the orders of this step, so that the planner waits for their effect. */
+    public Ledger noted() {
+        if (given.isEmpty()) {
+            return ledger;
+        }
+        SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
+        pending.putAll(given);
+        return ledger.withResults(ledger.refusals(), pending, ledger.directives());
+    }
+
+    /**
+     * Lets primaries hand over whose pods somebody has deleted or evicted. Their kubelets tell them to end at the same moment, so this
+     * comes before all other work.
+     */
+    public void handOver(KubernetesView view) {
+        for (PodView pod : view.pods().values()) {
+            boolean leaves = pod.phase() == PodView.Phase.RUNNING
+                    && pod.ip().isPresent()
+                    && pod.deadline().filter(context.now()::isBefore).isPresent();
+            if (leaves && port.isPresent() && mayLead(pod, view)) {
+                handOver(pod, view, port.get());
+            }
+        }
+    }
+
+    private boolean mayLead(PodView pod, KubernetesView view) {
+        return !ledger.silentSince().containsKey(pod.name())
+                && Optional.ofNullable(view.records().get(pod.name()))
+                        .flatMap(record -> record.status().role())
+                        .equals(Optional.of(Role.PRIMARY));
+    }
+
+    private void handOver(PodView pod, KubernetesView view, FailoverPort failovers) {
+        List<Target> siblings = context.targets(view.pods().values().stream()
+                .filter(other -> other.shard().equals(pod.shard()) && !other.terminating())
+                .map(PodView::name)
+                .toList());
+        String once = "hand over from " + pod.name();
+        if (siblings.isEmpty()
+                || isPending(once)
+                || siblings.stream().anyMatch(other -> isPending(ValkeyAction.Failover.key(other.name())))) {
+            return;
+        }
+        Target address = siblings.getFirst().at(pod.name(), pod.ip().orElseThrow());
+        Target leaving = Optional.ofNullable(view.records().get(pod.name()))
+                .flatMap(record -> record.status().nodeId())
+                .map(address::onlyIf)
+                .orElse(address);
+        SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
+        // Asking a server that has ended takes long once its pod's network is gone. A port tells that sooner.
+        if (failovers.listening(List.of(leaving)).values().stream().anyMatch(Listening::open)) {
+            reports.putAll(context.valkey()
+                    .observe(
+                            Stream.concat(siblings.stream(), Stream.of(leaving)).toList()));
+        }
+        if (reports.get(pod.name()) instanceof Reachable primary && primary.role() == Role.PRIMARY) {
+            Heir.of(primary, reports).ifPresent(this::order);
+        } else {
+            given.put(once, pod.deadline().orElseThrow());
+        }
+    }
+
+    private void order(ValkeyAction.Failover failover) {
+        ActionResult result =
+                context.valkey().execute(context.targets(), List.of(failover)).getFirst();
+        if (result instanceof ActionResult.Applied) {
+            context.journal()
+                    .record(ActionJournal.ofFailover(
+                            context.key(), failover, "pod of primary is being deleted, failover to replica"));
+        }
+        if (result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown) {
+            given.put(failover.key(), context.now().plus(ELECTION));
+        }
+    }
+
+    /** Watches the primaries that have a replica, and has replicas elected whose primaries a kubelet saw end. */
+    public void watch(Observation observation) {
+        if (port.isEmpty()) {
+            OpenConnections.closeIdle(context.valkey(), context.key());
+            return;
+        }
+        FailoverPort failovers = port.get();
+        Set<NodeId> followed = new HashSet<>();
+        SortedMap<NodeName, NodeId> primaries = new TreeMap<>();
+        observation.reports().forEach((name, report) -> {
+            if (report instanceof Reachable server) {
+                server.self().primary().ifPresent(followed::add);
+                if (!server.self().slots().isEmpty()) {
+                    primaries.put(name, server.id());
+                }
+            }
+        });
+        // A primary whose pod is being deleted is not observed any more, and is the most likely one to end.
+        SortedMap<NodeName, Target> reach = new TreeMap<>(context.targets());
+        for (PodView pod : observation.kubernetes().pods().values()) {
+            Optional<NodeId> id = Optional.ofNullable(
+                            observation.kubernetes().records().get(pod.name()))
+                    .flatMap(record -> record.status().nodeId())
+                    .filter(followed::contains);
+            if (id.isPresent() && Suspect.wasSeenToEnd(pod)) {
+                elect(pod, Suspect.of(pod.name(), id.get(), observation), failovers);
+            } else if (id.isPresent() && pod.terminating() && pod.ip().isPresent()) {
+                primaries.put(pod.name(), id.get());
+                reach.put(
+                        pod.name(),
+                        reach.firstEntry()
+                                .getValue()
+                                .at(pod.name(), pod.ip().get())
+                                .onlyIf(id.get()));
+            }
+        }
+        primaries.values().retainAll(followed);
+        Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
+        failovers.hold(
+                context.key(),
+                later.targets(primaries.keySet()).stream()
+                        .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
+                        .toList(),
+                name -> new Rescue(
+                        later, failovers, Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observation)));
+        given.putAll(new Backlogs(context, failovers).fill(ledger, observation));
+    }
+
+    private void elect(PodView ended, Suspect primary, FailoverPort failovers) {
+        String key = "elect a replica of " + ended.name();
+        Instant at = ended.exit().flatMap(PodView.Exit::at).orElse(context.now().minus(REPORTING));
+        boolean unheard = primary.siblings().stream()
+                .anyMatch(sibling -> !primary.members().containsValue(sibling));
+        if (!unheard && !isPending(key) && new Rescue(context, failovers, primary).afterTermination(at)) {
+            given.put(key, context.now().plus(ELECTION));
+        }
+    }
+
+    private boolean isPending(String key) {
+        return ledger.pending().getOrDefault(key, Instant.MIN).isAfter(context.now());
+    }
+}

@@ -1,0 +1,52 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import java.util.List;
+import java.util.Optional;
+
+/** Answers whether the parts of a step that act outside of the plan may change a cluster. */
+public final class ChangeGate {
+    private final KubernetesPort kubernetes;
+    private final KubernetesPort.Present cluster;
+    private Optional<Boolean> confirmed = Optional.empty();
+
+    public ChangeGate(KubernetesPort kubernetes, KubernetesPort.Present cluster) {
+        this.kubernetes = kubernetes;
+        this.cluster = cluster;
+    }
+
+    /** True unless the user has paused the cluster. */
+    public static boolean isOpen(ClusterDeclaration declaration) {
+        return !declaration.paused();
+    }
+
+    /**
+     * True if the gate is open and the API server confirms the inputs of this step. An outdated cache could let a revoked password in
+     * again. The API server is asked once in a step, so call this only just before a change.
+     */
+    public boolean isOpenOnFreshInputs() {
+        if (confirmed.isEmpty()) {
+            confirmed = Optional.of(isOpen(cluster.declaration())
+                    && kubernetes.refresh(cluster.declaration())
+                    && kubernetes.observe(cluster.declaration().key()) instanceof KubernetesPort.Present now
+                    && inputs(now).equals(inputs(cluster)));
+        }
+        return confirmed.get();
+    }
+
+    private static List<Object> inputs(KubernetesPort.Present cluster) {
+        KubernetesView view = cluster.view();
+        return List.of(
+                cluster.declaration(),
+                SpecResolver.resolve(cluster.declaration(), cluster.catalog(), ZoneSpread.BEST_EFFORT),
+                cluster.catalog().secrets(),
+                view.credentials(),
+                view.rotation(),
+                view.aclFile(),
+                view.certificates());
+    }
+}

@@ -1,0 +1,123 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
+import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.ResizePod;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/** Runs the actions of one plan, batch by batch. {@link FinalCheck} has the last word on those that may have become harmful. */
+public final class Execution {
+    private final Context context;
+    private final KubernetesPort kubernetes;
+    private final ClusterDeclaration cluster;
+    private final Observation observation;
+    private final SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
+
+    public Execution(Context context, KubernetesPort kubernetes, ClusterDeclaration cluster, Observation observation) {
+        this.context = context;
+        this.kubernetes = kubernetes;
+        this.cluster = cluster;
+        this.observation = observation;
+    }
+
+    /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
+    public Results run(Plan plan, Instant plannedAt) {
+        List<List<ValkeyAction>> commands = new ArrayList<>();
+        for (List<Action> batch : plan.batches()) {
+            switch (batch.getFirst()) {
+                case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
+                case KubernetesAction _ ->
+                    collect(batch, kubernetes.execute(cluster, as(KubernetesAction.class, batch)));
+                case ResizePod _ -> collect(batch, kubernetes.resize(cluster, as(ResizePod.class, batch)));
+                case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
+            }
+        }
+        send(commands, plannedAt);
+        return new Results(results);
+    }
+
+    private static <A> List<A> as(Class<A> kind, List<Action> batch) {
+        return batch.stream().map(kind::cast).toList();
+    }
+
+    /** Deletes one pod after the other, because the last look at the servers gets old while the API server lets a deletion wait. */
+    private void delete(List<KubernetesAction.DeletePod> deletions) {
+        for (KubernetesAction.DeletePod deletion : deletions) {
+            List<ActionResult> outcome = FinalCheck.refusal(deletion, observation, context.targets(), context.valkey())
+                    .map(List::of)
+                    .orElseGet(() -> kubernetes.execute(cluster, List.of(deletion)));
+            collect(List.of(deletion), outcome);
+            if (outcome.getFirst() instanceof ActionResult.Unknown) {
+                // Waiting for each of the others, too, would keep servers waiting for their commands.
+                return;
+            }
+        }
+    }
+
+    private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
+        List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
+        List<ValkeyAction> late =
+                new ArrayList<>(FinalCheck.lateClaims(all, observation, context.targets(), context.valkey()));
+        late.addAll(FinalCheck.lateChangesOfRole(all, Duration.between(plannedAt, context.now())));
+        late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
+        for (List<ValkeyAction> batch : batches) {
+            List<ValkeyAction> commands =
+                    batch.stream().filter(command -> !late.contains(command)).toList();
+            if (!commands.isEmpty()) {
+                collect(commands, context.valkey().execute(context.targets(), commands));
+            }
+        }
+    }
+
+    private void collect(List<? extends Action> actions, List<ActionResult> outcomes) {
+        if (actions.size() != outcomes.size()) {
+            throw new IllegalStateException(actions.size() + " actions gave " + outcomes.size() + " results");
+        }
+        for (int i = 0; i < actions.size(); i++) {
+            results.put(actions.get(i), outcomes.get(i));
+            log(actions.get(i), outcomes.get(i));
+        }
+    }
+
+    private void log(Action action, ActionResult outcome) {
+        switch (outcome) {
+            case ActionResult.Told _, ActionResult.Applied _ ->
+                ActionJournal.entry(context.key(), action).ifPresent(context.journal()::record);
+            case ActionResult.AlreadyDone _ -> {}
+            case ActionResult.Rejected(String reason)
+            when needsNewPods(action, outcome) ->
+                context.tell(
+                        Journal.Level.INFO,
+                        "operator.controller",
+                        "directives are taken at start only, replacing nodes",
+                        "reason",
+                        reason);
+            case ActionResult.Rejected(String reason) -> warn(action, reason);
+            case ActionResult.Unknown(String reason) -> warn(action, "no answer, it may have been done: " + reason);
+        }
+    }
+
+    private static boolean needsNewPods(Action action, ActionResult outcome) {
+        return Results.answer(action, outcome)
+                .filter(answer -> answer.verdict() == DirectivesAnswer.Verdict.AT_START_ONLY)
+                .isPresent();
+    }
+
+    private void warn(Action action, String error) {
+        context.journal()
+                .record(ActionJournal.failure(context.key(), ActionJournal.subject(action), action.key(), error));
+    }
+}

@@ -1,0 +1,168 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Asks servers once more just before an action that depends on who owns slots. An observation takes as long as its slowest node,
+ * and a step writes to Kubernetes before it sends commands to servers.
+ *
+ * <ul>
+ *   <li>A pod is deleted only if its server owns no slot. A replica may have been elected meanwhile, and Kubernetes can't check
+ *       slots.
+ *   <li>Slots are claimed only if no node has them. Another operator may have let another node claim them meanwhile. The claimant
+ *       is new, so it has not heard of that.
+ *   <li>No primary hands over if that was decided a while ago. Too few of the other primaries may serve by now.
+ *   <li>No node begins to copy another if that was decided a while ago. It may have the last copy of other data by now.
+ * </ul>
+ */
+public final class FinalCheck {
+
+    /** Writes to Kubernetes take some milliseconds. Commands come later than this only if Kubernetes does not answer. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private FinalCheck() {}
+
+    /**
+     * Returns the reason not to delete the pod, or empty if it may be deleted. If its server could not be reached, the servers
+     * that have its data are asked instead. A primary or a server that hung is asked once more, because its silence was the evidence.
+     */
+    public static Optional<ActionResult> refusal(
+            KubernetesAction.DeletePod delete,
+            Observation observation,
+            SortedMap<NodeName, ValkeyPort.Target> targets,
+            ValkeyPort valkey) {
+        Optional<ValkeyPort.Target> target = Optional.ofNullable(targets.get(delete.name()));
+        NodeReport last = observation.report(delete.name());
+        if (target.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!(last instanceof NodeReport.Reachable)) {
+            if (!othersHaveData(delete.name(), observation, targets, valkey)) {
+                return Optional.of(new ActionResult.AlreadyDone());
+            }
+            if (!last.hung() && !leads(delete.name(), observation)) {
+                return Optional.empty();
+            }
+        }
+        NodeReport now = valkey.recheck(List.of(target.get())).getOrDefault(delete.name(), new NodeReport.NotAsked());
+        if (!(last instanceof NodeReport.Reachable before)) {
+            boolean silent = last.hung() ? now.hung() : !(now instanceof NodeReport.Reachable);
+            return silent ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+        }
+        if (!(now instanceof NodeReport.Reachable there)) {
+            return Optional.of(new ActionResult.Rejected("its server answered a moment ago and does not any more"));
+        }
+        SlotSet slots = there.self().slots();
+        if (!slots.isEmpty()) {
+            return Optional.of(new ActionResult.Rejected("its server owns slots " + slots + " by now"));
+        }
+        // A server that has lost its primary may be about to be elected. One that has found a primary may have just
+        // received the only copy that is left. Mostly it is neither, so nothing is reported: the next observation
+        // decides.
+        return hasPrimary(before) == hasPrimary(there) ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+    }
+
+    /** True if a server that answers believes that this member owns slots. */
+    private static boolean leads(NodeName name, Observation observation) {
+        Optional<NodeId> id = Optional.ofNullable(
+                        observation.kubernetes().records().get(name))
+                .flatMap(record -> record.status().nodeId());
+        return observation.reports().values().stream()
+                .anyMatch(report -> report instanceof NodeReport.Reachable server
+                        && id.flatMap(server.view()::of)
+                                .filter(line -> !line.slots().isEmpty())
+                                .isPresent());
+    }
+
+    /**
+     * True if the other servers of a silent server's shard still answer, and still own slots if they did. The silent one may go
+     * because these have its data. Otherwise it may have the last copy.
+     */
+    private static boolean othersHaveData(
+            NodeName name, Observation observation, SortedMap<NodeName, ValkeyPort.Target> targets, ValkeyPort valkey) {
+        SortedMap<NodeName, NodeRecord> records = observation.kubernetes().records();
+        Optional<ShardId> shard = Optional.ofNullable(records.get(name)).map(NodeRecord::shard);
+        List<ValkeyPort.Target> witnesses = targets.values().stream()
+                .filter(target -> observation.report(target.name()) instanceof NodeReport.Reachable)
+                .filter(target -> shard.equals(
+                        Optional.ofNullable(records.get(target.name())).map(NodeRecord::shard)))
+                .toList();
+        SortedMap<NodeName, NodeReport> now = witnesses.isEmpty() ? new TreeMap<>() : valkey.recheck(witnesses);
+        return witnesses.stream()
+                .map(ValkeyPort.Target::name)
+                .allMatch(witness ->
+                        isUnchanged(observation.report(witness), now.getOrDefault(witness, new NodeReport.NotAsked())));
+    }
+
+    private static boolean isUnchanged(NodeReport before, NodeReport now) {
+        return before instanceof NodeReport.Reachable then
+                && now instanceof NodeReport.Reachable there
+                && (then.self().slots().isEmpty() || !there.self().slots().isEmpty());
+    }
+
+    /**
+     * Returns the commands that claim slots which another node has by now, or may have. These are all claims, if a server has
+     * fallen silent since the step was planned.
+     */
+    static List<ValkeyAction> lateClaims(
+            List<ValkeyAction> commands,
+            Observation observation,
+            SortedMap<NodeName, ValkeyPort.Target> targets,
+            ValkeyPort valkey) {
+        List<ValkeyAction> claims = commands.stream()
+                .filter(ValkeyAction.ClaimSlots.class::isInstance)
+                .toList();
+        if (claims.isEmpty()) {
+            return claims;
+        }
+        List<ValkeyPort.Target> heard = targets.values().stream()
+                .filter(target -> observation.report(target.name()) instanceof NodeReport.Reachable)
+                .toList();
+        SlotSet owned = SlotSet.EMPTY;
+        for (NodeReport report : valkey.recheck(heard).values()) {
+            if (!(report instanceof NodeReport.Reachable there)) {
+                return claims;
+            }
+            owned = owned.plus(there.self().slots());
+        }
+        SlotSet taken = owned;
+        return claims.stream()
+                .filter(claim -> ((ValkeyAction.ClaimSlots) claim).slots().intersects(taken))
+                .toList();
+    }
+
+    /**
+     * Returns the commands that can wait, if they were decided more than 1 s ago. These let a node copy another one, or let a
+     * live primary hand over.
+     */
+    static List<ValkeyAction> lateChangesOfRole(List<ValkeyAction> commands, Duration age) {
+        return age.compareTo(FRESH) <= 0
+                ? List.of()
+                : commands.stream().filter(FinalCheck::canWait).toList();
+    }
+
+    private static boolean canWait(ValkeyAction command) {
+        return command instanceof ValkeyAction.Replicate
+                || (command instanceof ValkeyAction.Failover failover
+                        && failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER);
+    }
+
+    private static boolean hasPrimary(NodeReport.Reachable node) {
+        return node.replication().filter(NodeReport.ReplicaLink::up).isPresent();
+    }
+}

@@ -1,0 +1,141 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Servers that run on though their pods are gone. These pods were deleted by force, or with the Node of their machine, while its
+ * kubelet was stuck or cut off. Kubernetes knows nothing of such servers, but they serve clients, and may have the only copy of
+ * their data. So they are asked for as long as they answer. Another tenant's pod may have such an address by now, so each
+ * target names the node id that the server must show before it gets the password.
+ */
+public final class PodlessServers {
+
+    private PodlessServers() {}
+
+    /**
+     * Like {@link #ask}, but also doubts each pod that is called ended though no kubelet saw its server end. Kubernetes says that of the pods
+     * of a deleted Node, and a kubelet of containers that it can't find. While such a server may run, its pod is left out of the result.
+     */
+    public static Observation observe(
+            ValkeyPort valkey,
+            SortedMap<NodeName, ValkeyPort.Target> targets,
+            Optional<Trust> tls,
+            KubernetesView view,
+            SortedMap<NodeName, Ledger.End> endings) {
+        SortedMap<NodeName, PodView> sure = new TreeMap<>(view.pods());
+        sure.values().removeIf(pod -> pod.finished() && !Suspect.wasSeenToEnd(pod));
+        SortedMap<NodeName, NodeReport> reports = ask(valkey, targets, tls, view.withPods(sure), endings);
+        SortedMap<NodeName, PodView> pods = new TreeMap<>(view.pods());
+        pods.keySet().removeIf(name -> !sure.containsKey(name) && reports.containsKey(name));
+        return new Observation(view.withPods(pods), reports);
+    }
+
+    /** Asks {@code targets}. Adds servers to them whose pods are gone and that may still run. */
+    private static SortedMap<NodeName, NodeReport> ask(
+            ValkeyPort valkey,
+            SortedMap<NodeName, ValkeyPort.Target> targets,
+            Optional<Trust> tls,
+            KubernetesView view,
+            SortedMap<NodeName, Ledger.End> endings) {
+        SortedMap<NodeName, NodeReport> reports = valkey.observe(List.copyOf(targets.values()));
+        SortedMap<NodeName, ValkeyPort.Target> suspects = suspects(view, reports.values(), endings);
+        if (suspects.isEmpty()) {
+            return reports;
+        }
+        suspects.replaceAll((name, plain) -> new ValkeyPort.Target(
+                name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls, plain.mustBe()));
+        SortedMap<NodeName, NodeReport> all = new TreeMap<>(reports);
+        valkey.observe(List.copyOf(suspects.values())).forEach((name, report) -> {
+            if (mayBeThere(Objects.requireNonNull(view.records().get(name)), report)) {
+                targets.put(name, Objects.requireNonNull(suspects.get(name)));
+                all.put(name, report);
+            }
+        });
+        return all;
+    }
+
+    /**
+     * Returns the servers to ask although their pod is gone. They were never seen to stop, and either a peer still has a link to
+     * them or no peer knows them at all.
+     *
+     * @param reports of the servers that have a pod
+     * @param endings what was seen of the ends of pods
+     */
+    static SortedMap<NodeName, ValkeyPort.Target> suspects(
+            KubernetesView view, Collection<NodeReport> reports, SortedMap<NodeName, Ledger.End> endings) {
+        SortedMap<NodeName, ValkeyPort.Target> suspects = new TreeMap<>();
+        Optional<Credentials> credentials = view.credentials();
+        for (NodeRecord record : view.records().values()) {
+            Optional<String> ip = record.status().podIp();
+            if (!view.pods().containsKey(record.name())
+                    && ip.isPresent()
+                    && credentials.isPresent()
+                    && !hasEnded(record, endings)
+                    && !isTaken(ip.get(), view)
+                    && mayRun(record, reports)) {
+                suspects.put(
+                        record.name(),
+                        new ValkeyPort.Target(
+                                        record.name(),
+                                        ip.get(),
+                                        ServerConfig.CLIENT_PORT,
+                                        credentials.get().operator())
+                                .onlyIf(record.status().nodeId().orElseThrow()));
+            }
+        }
+        return suspects;
+    }
+
+    /**
+     * True if what was heard at a member's address may come from its own server. Another pod may have the address by now. Silence
+     * proves nothing, but a port at which nothing listens does.
+     */
+    static boolean mayBeThere(NodeRecord record, NodeReport report) {
+        return switch (report) {
+            case NodeReport.Reachable there -> record.status().nodeId().equals(Optional.of(there.id()));
+            case NodeReport.Unreachable(NodeReport.Unreachable.Reason reason, String _) ->
+                reason != NodeReport.Unreachable.Reason.REFUSED
+                        && reason != NodeReport.Unreachable.Reason.AUTHENTICATION;
+            case NodeReport.NotAsked _ -> false;
+        };
+    }
+
+    /** True if another pod of the cluster has the address by now. Its server would be taken for two. */
+    private static boolean isTaken(String ip, KubernetesView view) {
+        return view.pods().values().stream().anyMatch(pod -> pod.ip().equals(Optional.of(ip)));
+    }
+
+    private static boolean hasEnded(NodeRecord record, SortedMap<NodeName, Ledger.End> endings) {
+        return Optional.ofNullable(endings.get(record.name()))
+                .filter(end -> end.finished() && record.status().podUid().equals(Optional.of(end.podUid())))
+                .isPresent();
+    }
+
+    private static boolean mayRun(NodeRecord record, Collection<NodeReport> reports) {
+        List<MemberBelief> lines = reports.stream()
+                .filter(NodeReport.Reachable.class::isInstance)
+                .map(report -> ((NodeReport.Reachable) report).view())
+                .flatMap(view -> record.status().nodeId().flatMap(view::of).stream())
+                .toList();
+        boolean inTouch = lines.stream().anyMatch(line -> line.health() == MemberBelief.Health.OK && line.linkUp());
+        return record.status().nodeId().isPresent() && (lines.isEmpty() || inTouch);
+    }
+}

@@ -1,0 +1,75 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Decides when a refused action may be tried again. A refusal costs the other side work, so it is not repeated in a hot loop. */
+public final class Refusals {
+
+    /** Some refusals are over in a moment, for example if an object of a deleted cluster of the same name is in the way. */
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+    /**
+     * An API server that goes on refusing does so for a while, for example because of a quota, an admission rule or a missing
+     * right.
+     */
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    /**
+     * If no answer came, a new observation soon tells whether the action was done. Each further try waits twice as long. The
+     * command itself may keep the server from answering, for example if it moves a key of gigabytes.
+     */
+    private static final Duration RETRY_UNKNOWN = Duration.ofSeconds(2);
+
+    private static final int MAX_DOUBLINGS = 4;
+
+    /**
+     * A refusal is kept for this long after its retry was due. So a server that a command has blocked does not get the same again
+     * before it answers.
+     */
+    private static final Duration KEPT = Duration.ofMinutes(1);
+
+    private Refusals() {}
+
+    public static SortedMap<String, Ledger.Refusal> next(
+            Map<String, Ledger.Refusal> before, Map<String, ActionResult> results, Instant now) {
+        SortedMap<String, Ledger.Refusal> next = new TreeMap<>(before);
+        // If an action was due and was not asked for again for a while, its cause is gone.
+        next.values().removeIf(refusal -> !refusal.retryAt().plus(KEPT).isAfter(now));
+        results.forEach((key, result) -> {
+            boolean definite = result instanceof ActionResult.Rejected;
+            int times = 1
+                    + Optional.ofNullable(before.get(key))
+                            .filter(last -> last.definite() == definite)
+                            .map(Ledger.Refusal::times)
+                            .orElse(0);
+            switch (result) {
+                case ActionResult.Applied ignored -> next.remove(key);
+                case ActionResult.Told ignored -> next.remove(key);
+                case ActionResult.AlreadyDone ignored -> next.remove(key);
+                case ActionResult.Rejected(String reason) ->
+                    next.put(key, new Ledger.Refusal(reason, true, times, now.plus(afterRefusal(times))));
+                case ActionResult.Unknown(String reason) ->
+                    next.put(
+                            key,
+                            new Ledger.Refusal(
+                                    reason,
+                                    false,
+                                    times,
+                                    now.plus(RETRY_UNKNOWN.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS)))));
+            }
+        });
+        return next;
+    }
+
+    private static Duration afterRefusal(int times) {
+        Duration doubled = FIRST_RETRY.multipliedBy(1L << Math.min(times - 1, MAX_DOUBLINGS));
+        return doubled.compareTo(RETRY) < 0 ? doubled : RETRY;
+    }
+}

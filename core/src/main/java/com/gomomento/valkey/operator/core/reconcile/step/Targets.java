@@ -1,0 +1,130 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.access.AccessLedger;
+import com.gomomento.valkey.operator.core.access.MountedCertificates;
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Which servers a step asks, and how it reaches them. */
+public final class Targets {
+    /**
+     * After this much silence, a server that was told to end is asked less often. The planner believes in its silence earlier.
+     */
+    private static final Duration SILENT = Duration.ofSeconds(15);
+
+    private Targets() {}
+
+    /** Returns how to verify the servers of a cluster; empty without TLS. Until pods have files, no server is trusted. */
+    public static Optional<Trust> trust(KubernetesPort.Present cluster, AccessLedger known) {
+        Optional<MountedCertificates> files = cluster.view().certificates().or(known::mounted);
+        return cluster.declaration()
+                .tlsSecret()
+                .map(_ -> new Trust(
+                        cluster.declaration().host(),
+                        files.map(MountedCertificates::trusted).orElse(""),
+                        files.map(MountedCertificates::proven)));
+    }
+
+    /** Returns the servers to ask, for a caller that has no ledger. */
+    public static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
+        return of(cluster.view(), trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
+    }
+
+    public static SortedMap<NodeName, ValkeyPort.Target> of(
+            KubernetesView view, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
+        SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
+        // Most pods note the same directives, so each text is read once.
+        Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
+        Optional<Credentials> credentials = view.credentials();
+        if (credentials.isPresent()) {
+            for (PodView pod : view.pods().values()) {
+                boolean runs = pod.phase() == PodView.Phase.RUNNING
+                        && !(pod.terminating() && canBeSkipped(pod, view, ledger, now));
+                if (runs && pod.ip().isPresent()) {
+                    targets.put(
+                            pod.name(),
+                            new ValkeyPort.Target(
+                                    pod.name(),
+                                    pod.ip().get(),
+                                    ServerConfig.CLIENT_PORT,
+                                    credentials.get().operator(),
+                                    directives.computeIfAbsent(
+                                            Optional.ofNullable(
+                                                    pod.annotations().get(Markers.DIRECTIVES)),
+                                            _ -> ServerConfig.directivesOf(pod, spec)),
+                                    tls,
+                                    mustBe(pod, view)));
+                }
+            }
+        }
+        return targets;
+    }
+
+    /**
+     * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays is sure to
+     * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
+     */
+    private static Optional<NodeId> mustBe(PodView pod, KubernetesView view) {
+        return pod.ready() && !pod.terminating()
+                ? Optional.empty()
+                : Optional.ofNullable(view.records().get(pod.name()))
+                        .flatMap(record -> record.status().nodeId());
+    }
+
+    /** Returns the addresses at which a member may still run. */
+    public static Set<String> addresses(KubernetesView view, SortedMap<NodeName, ValkeyPort.Target> targets) {
+        Set<String> addresses = new HashSet<>();
+        for (ValkeyPort.Target target : targets.values()) {
+            addresses.add(target.ip());
+        }
+        for (PodView pod : view.pods().values()) {
+            if (!pod.finished()) {
+                pod.ip().ifPresent(addresses::add);
+            }
+        }
+        return addresses;
+    }
+
+    /**
+     * True if a pod that was told to end is not asked now, because waiting for its answer would hold up the rest. It is not asked
+     * before its deadline. If the kubelet is stuck or cut off, the server may live on after that. So it is asked until it has
+     * been silent for 15 s, and then with each heartbeat. If it may have the last copy of its shard, it is always asked, because
+     * the operator may be the one that was cut off, and the shard must not come back empty for an old silence.
+     */
+    private static boolean canBeSkipped(PodView pod, KubernetesView view, Ledger ledger, Instant now) {
+        Instant silence = ledger.silentSince().getOrDefault(pod.name(), now);
+        boolean mayEnd = pod.deadline().filter(now::isBefore).isPresent();
+        boolean silent =
+                !silence.plus(SILENT).isAfter(now) && ledger.nextHeartbeat().isAfter(now);
+        return mayEnd || (silent && hasActiveSibling(pod, view));
+    }
+
+    private static boolean hasActiveSibling(PodView pod, KubernetesView view) {
+        return view.pods().values().stream()
+                .filter(other -> other.shard().equals(pod.shard()) && other.ready() && !other.terminating())
+                .flatMap(other -> Stream.ofNullable(view.records().get(other.name())))
+                .anyMatch(record -> record.status().lifecycle() == Lifecycle.ACTIVE);
+    }
+}

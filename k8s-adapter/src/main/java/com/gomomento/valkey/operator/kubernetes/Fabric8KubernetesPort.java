@@ -16,7 +16,27 @@ import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
+import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
+import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.v06.EarlierOperators;
+import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
+import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
+import com.gomomento.valkey.operator.kubernetes.watch.Watches;
+import com.gomomento.valkey.operator.kubernetes.write.EventWriter;
+import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
+import com.gomomento.valkey.operator.kubernetes.write.KubernetesLoadPort;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
+import com.gomomento.valkey.operator.kubernetes.write.SecretWriter;
+import com.gomomento.valkey.operator.kubernetes.write.StatusWriter;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.File;
@@ -57,7 +77,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final Mirror mirror;
     private final Watches watches;
     private final Observer observer;
-    private final ActionExecutor executor;
+    private final KubernetesActions executor;
     private final StatusWriter status;
     private final OwnedWriter writer;
     private final ReferencedSecrets secrets;
@@ -85,7 +105,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.adoption = new V06Objects(api, mirror, this::complete, clock);
         this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
-        this.executor = new ActionExecutor(writer, status, mirror, known);
+        this.executor = new KubernetesActions(writer, status, mirror, known);
     }
 
     /**

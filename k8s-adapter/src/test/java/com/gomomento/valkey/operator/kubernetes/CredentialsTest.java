@@ -13,6 +13,18 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.ApplyAclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateCredentials;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ActionResult.Applied;
+import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.Json;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
+import com.gomomento.valkey.operator.kubernetes.write.StatusWriter;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +110,12 @@ class CredentialsTest {
     private final class Life {
         private final Mirror mirror = new Mirror();
         private final KnownCredentials known = new KnownCredentials();
-        private final ActionExecutor executor;
+        private final KubernetesActions executor;
 
         Life() {
             OwnedWriter writer = new OwnedWriter(api, mirror);
-            executor = new ActionExecutor(writer, new StatusWriter(writer, mirror, Clock.systemUTC()), mirror, known);
+            executor =
+                    new KubernetesActions(writer, new StatusWriter(writer, mirror, Clock.systemUTC()), mirror, known);
             stored.values().forEach(secret -> mirror.secrets.written(secret, System.nanoTime()));
         }
 

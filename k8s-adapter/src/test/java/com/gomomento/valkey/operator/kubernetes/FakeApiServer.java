@@ -17,16 +17,16 @@ import java.util.concurrent.atomic.AtomicInteger;
  * An API server on a loopback port that answers as the test says. It shows failures that a real API server can't
  * produce on demand. The integration tests use a real one.
  */
-final class FakeApiServer implements AutoCloseable {
+public final class FakeApiServer implements AutoCloseable {
 
     /** Answers one request. */
     @FunctionalInterface
-    interface Script {
+    public interface Script {
         void answer(HttpExchange exchange) throws IOException, InterruptedException;
     }
 
     /** Answers slowly and counts the requests that are open at the same time. */
-    static final class Crowd implements Script {
+    public static final class Crowd implements Script {
 
         private final AtomicInteger now = new AtomicInteger();
         private final AtomicInteger most = new AtomicInteger();
@@ -39,7 +39,7 @@ final class FakeApiServer implements AutoCloseable {
             json(exchange, 200, "{}");
         }
 
-        int most() {
+        public int most() {
             return most.get();
         }
     }
@@ -47,7 +47,7 @@ final class FakeApiServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    FakeApiServer(Script script) throws IOException {
+    public FakeApiServer(Script script) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
@@ -60,17 +60,17 @@ final class FakeApiServer implements AutoCloseable {
         server.start();
     }
 
-    Config config() {
+    public Config config() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort() + "/")
                 .build();
     }
 
-    static boolean isWatch(HttpExchange exchange) {
+    public static boolean isWatch(HttpExchange exchange) {
         return String.valueOf(exchange.getRequestURI().getQuery()).contains("watch=true");
     }
 
-    static void json(HttpExchange exchange, int code, String body) throws IOException {
+    public static void json(HttpExchange exchange, int code, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.sendResponseHeaders(code, bytes.length);
@@ -78,7 +78,7 @@ final class FakeApiServer implements AutoCloseable {
     }
 
     /** Sends {@code lines} as the beginning of an answer that never ends. */
-    static void stream(HttpExchange exchange, String... lines) throws IOException {
+    public static void stream(HttpExchange exchange, String... lines) throws IOException {
         exchange.sendResponseHeaders(200, 0);
         OutputStream body = exchange.getResponseBody();
         for (String line : lines) {
@@ -87,21 +87,21 @@ final class FakeApiServer implements AutoCloseable {
         body.flush();
     }
 
-    static String status(int code, String reason, String message) {
+    public static String status(int code, String reason, String message) {
         return "{\"kind\": \"Status\", \"code\": %d, \"reason\": \"%s\", \"message\": \"%s\"}"
                 .formatted(code, reason, message);
     }
 
-    static String list(int version, String... items) {
+    public static String list(int version, String... items) {
         return "{\"metadata\": {\"resourceVersion\": \"%d\"}, \"items\": [%s]}"
                 .formatted(version, String.join(",", items));
     }
 
-    static String event(String type, String object) {
+    public static String event(String type, String object) {
         return "{\"type\": \"%s\", \"object\": %s}".formatted(type, object);
     }
 
-    static String configMap(String name, int version, String value) {
+    public static String configMap(String name, int version, String value) {
         return "{\"metadata\": {\"namespace\": \"shop\", \"name\": \"%s\", \"uid\": \"uid-of-%s\", \"resourceVersion\": \"%d\"}, \"data\": {\"valkey.conf\": \"%s\"}}"
                 .formatted(name, name, version, value);
     }

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The cluster used by the tests in this package. */
-final class Fixtures {
+public final class Fixtures {
 
-    static final ClusterKey KEY = new ClusterKey("shop", "orders");
+    public static final ClusterKey KEY = new ClusterKey("shop", "orders");
 
     private Fixtures() {}
 
-    static ClusterDeclaration declaration() {
+    public static ClusterDeclaration declaration() {
         return new ClusterDeclaration(
                 KEY,
                 "1f0c9a52-0000-4000-8000-000000000001",
@@ -43,7 +43,7 @@ final class Fixtures {
                 false);
     }
 
-    static CreateMember member(Placement placement, Map<String, String> podAnnotations) {
+    public static CreateMember member(Placement placement, Map<String, String> podAnnotations) {
         ServerSpec server = new ServerSpec(
                 "docker.io/valkey/valkey:9.1.2",
                 ServerVersion.parse("9.1.2"),

@@ -12,6 +12,19 @@ import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.valkey.access.AclUsers;
+import com.gomomento.valkey.operator.valkey.access.Certificates;
+import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
+import com.gomomento.valkey.operator.valkey.failover.Failovers;
+import com.gomomento.valkey.operator.valkey.failover.Lifelines;
+import com.gomomento.valkey.operator.valkey.read.LoadReader;
+import com.gomomento.valkey.operator.valkey.read.Observer;
+import com.gomomento.valkey.operator.valkey.read.SlotSizesReader;
+import com.gomomento.valkey.operator.valkey.wire.Connections;
+import com.gomomento.valkey.operator.valkey.wire.FanOut;
+import com.gomomento.valkey.operator.valkey.wire.Limits;
+import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
+import com.gomomento.valkey.operator.valkey.wire.Shares;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -30,12 +43,12 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     /** A single large key may take this much longer to move than the rest of its action. */
     private static final Duration LARGE_KEY = Duration.ofSeconds(35);
 
-    private final Settings settings;
+    private final Limits limits;
     private final InstantSource clock;
     private final Connections connections;
     private final FanOut fanOut;
     private final Observer observer;
-    private final ActionExecutor executor;
+    private final ValkeyCommands executor;
     private final Lifelines lifelines;
     private final Certificates certificates;
     private final Thread housekeeper;
@@ -62,13 +75,19 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      */
     public GlideValkeyPort(Settings settings, InstantSource clock, BiConsumer<ClusterKey, Runnable> onHangUp) {
         this.lifelines = new Lifelines(onHangUp);
-        this.settings = settings;
+        this.limits = new Limits(
+                settings.knock(),
+                settings.observe(),
+                settings.command(),
+                settings.idle(),
+                settings.connections(),
+                settings.openingsAtOnce());
         this.clock = clock;
-        this.connections = new Connections(settings, System::nanoTime);
+        this.connections = new Connections(limits, System::nanoTime);
         this.fanOut = new FanOut();
-        this.observer = new Observer(connections, fanOut, settings);
-        this.executor = new ActionExecutor(connections, fanOut, settings);
-        this.certificates = new Certificates(connections, fanOut, settings);
+        this.observer = new Observer(connections, fanOut, limits);
+        this.executor = new ValkeyCommands(connections, fanOut, limits);
+        this.certificates = new Certificates(connections, fanOut, limits);
         this.housekeeper = Thread.ofVirtual().name("valkey-housekeeper").start(this::keepHouse);
     }
 
@@ -102,19 +121,6 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
             Check.atLeast("connections", 1, connections);
             Check.atLeast("openingsAtOnce", 1, openingsAtOnce);
         }
-
-        /** Long enough for an observation that knocks and asks twice. */
-        Duration longestObservation() {
-            return knock.plus(observe).multipliedBy(2);
-        }
-
-        /**
-         * Long enough for the longest action: it looks at a node and its peers, and then sends two commands or moves
-         * keys.
-         */
-        Duration longestAction() {
-            return longestObservation().plus(command).multipliedBy(2);
-        }
     }
 
     @Override
@@ -130,7 +136,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     @Override
     public SortedMap<NodeName, SlotSizes> slotSizes(List<Target> owners) {
         List<SlotSizes> answers = fanOut.all(
-                owners, settings.longestObservation(), this::slotSizes, (target, failure) -> SlotSizes.AWAITED);
+                owners, limits.longestObservation(), this::slotSizes, (target, failure) -> SlotSizes.AWAITED);
         SortedMap<NodeName, SlotSizes> byName = new TreeMap<>();
         for (int i = 0; i < owners.size(); i++) {
             if (!answers.get(i).isEmpty()) {
@@ -155,7 +161,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
     @Override
     public Optional<UsersPort> users() {
-        return Optional.of(new AclUsers(connections, fanOut, settings));
+        return Optional.of(new AclUsers(connections, fanOut, limits));
     }
 
     @Override
@@ -175,7 +181,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                         && move.method() == ValkeyAction.MoveSlots.Method.KEY_BY_KEY);
         return fanOut.all(
                 actions,
-                settings.longestAction().plus(movesKeys ? LARGE_KEY : Duration.ZERO),
+                limits.longestAction().plus(movesKeys ? LARGE_KEY : Duration.ZERO),
                 action -> run(targets, action),
                 (action, failure) -> new ActionResult.Unknown(action.key() + ": " + failure));
     }
@@ -191,7 +197,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         }
         return connections
                 .share(target)
-                .take(Shares.Good.LINES, targets.size(), settings.longestAction())
+                .take(Shares.Good.LINES, targets.size(), limits.longestAction())
                 .map(lines -> {
                     try (lines) {
                         return executor.run(targets, action);
@@ -202,7 +208,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
     @Override
     public SortedMap<NodeName, LoadSample> sample(List<Target> targets) {
-        return fanOut.byName(targets, settings.longestObservation(), this::sample);
+        return fanOut.byName(targets, limits.longestObservation(), this::sample);
     }
 
     private Optional<LoadSample> sample(Target target) {
@@ -216,7 +222,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private void keepHouse() {
         try {
             while (true) {
-                Thread.sleep(settings.idle().dividedBy(4));
+                Thread.sleep(limits.idle().dividedBy(4));
                 connections.closeIdle();
                 certificates.forget();
                 observer.forget();

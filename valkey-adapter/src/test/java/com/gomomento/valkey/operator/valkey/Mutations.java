@@ -19,7 +19,7 @@ import java.util.function.Function;
  * Damages real samples by a seed, and checks that a parser throws nothing and works in proportion to its input. A longer search is
  * {@code -Dfuzz.times=100}.
  */
-final class Mutations {
+public final class Mutations {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int TIMES = Integer.getInteger("fuzz.times", 1);
 
@@ -79,7 +79,7 @@ final class Mutations {
     private Mutations() {}
 
     /** Returns a file of {@code src/test/resources/samples}. */
-    static String sample(String name) {
+    public static String sample(String name) {
         try (InputStream file = Objects.requireNonNull(Mutations.class.getResourceAsStream("/samples/" + name), name)) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -88,7 +88,7 @@ final class Mutations {
     }
 
     /** Gives the parser one input for each of so many seeds. */
-    static void fuzz(int seeds, Function<Random, String> input, Consumer<String> parser) {
+    public static void fuzz(int seeds, Function<Random, String> input, Consumer<String> parser) {
         for (int seed = 0; seed < seeds * TIMES; seed++) {
             // Neighbouring seeds give Random nearly the same first number.
             String text = input.apply(new Random(seed * 0x9E3779B97F4A7C15L));
@@ -101,7 +101,7 @@ final class Mutations {
     }
 
     /** Fails if the work on an input of this length is out of proportion. */
-    static void bounded(int length, Runnable work) {
+    public static void bounded(int length, Runnable work) {
         long nanos = THREADS.getCurrentThreadCpuTime();
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         work.run();
@@ -114,7 +114,7 @@ final class Mutations {
     }
 
     /** Returns the sample with one to three small changes. */
-    static String damaged(String sample, Random random) {
+    public static String damaged(String sample, Random random) {
         StringBuilder text = new StringBuilder(sample);
         for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
             int from = random.nextInt(text.length() + 1);
@@ -132,11 +132,11 @@ final class Mutations {
     }
 
     /** Returns the sample with a piece of it, or an odd word, repeated until it is long. */
-    static String stretched(String sample, Random random) {
+    public static String stretched(String sample, Random random) {
         return stretched(sample, random, LONG);
     }
 
-    static String stretched(String sample, Random random, int length) {
+    public static String stretched(String sample, Random random, int length) {
         int from = random.nextInt(sample.length() + 1);
         int to = Math.min(sample.length(), from + 1 + random.nextInt(random.nextBoolean() ? 4 : 200));
         String piece = random.nextInt(4) == 0 ? odd(random) : sample.substring(from, to);
@@ -147,7 +147,7 @@ final class Mutations {
         return one(ODD, random);
     }
 
-    static <T> T one(List<T> choices, Random random) {
+    public static <T> T one(List<T> choices, Random random) {
         return choices.get(random.nextInt(choices.size()));
     }
 

@@ -25,17 +25,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Formation, inputs and status. */
 class PlannerTest {
-
-    private static final String FATAL_LOG = """
-            *** FATAL CONFIG FILE ERROR (Version 9.1.2) ***
-            Reading the configuration file, at line 3
-            >>> 'maxmemory lots'
-            argument must be a memory value
-            """;
 
     @ParameterizedTest
     @CsvSource({"1,0", "1,1", "2,0", "3,1", "6,2"})
@@ -169,65 +161,6 @@ class PlannerTest {
     }
 
     @Test
-    void serversThatEndAtEveryStartFailTheCreationAndAnInputChangeStartsItAgain() {
-        Scene scene = Scene.of(3, 0).withFreshNodes();
-        scene.nodes.forEach(node -> {
-            node.noted = false;
-            node.createdAt = Scene.NOW;
-            node.died("Error", 1, FATAL_LOG);
-        });
-        Plan failed = scene.plan();
-        assertThat(failed.status().state()).isEqualTo(ClusterState.FAILED);
-        assertThat(failed.status().message()).contains("maxmemory lots").contains("argument must be a memory value");
-        assertThat(failed.actions()).noneMatch(KubernetesAction.CreateMember.class::isInstance);
-
-        scene.nodes.forEach(node -> node.directives = Optional.of(""));
-        scene.directives.put("maxmemory", "50mb");
-        Plan again = scene.plan();
-        assertThat(again.status().state()).isEqualTo(ClusterState.CREATING);
-        assertThat(actions(again, KubernetesAction.CreateMember.class)).hasSize(3);
-        assertThat(actions(again, KubernetesAction.DeletePod.class)).hasSize(3);
-    }
-
-    /** From it follow arguments that another release does not start with. */
-    @Test
-    void soDoesTheReleaseThatTheImageIsSaidToHold() {
-        Scene scene = failedAsItWasMade();
-        scene.release = Optional.of("8.1.1");
-        Plan again = scene.plan();
-        assertThat(again.status().state()).isEqualTo(ClusterState.CREATING);
-        assertThat(actions(again, KubernetesAction.CreateMember.class)).hasSize(3);
-    }
-
-    /** One of them may be what keeps a sidecar from being injected that breaks the server. */
-    @Test
-    void soDoAnnotationsOfPods() {
-        Scene scene = failedAsItWasMade();
-        scene.podAnnotations.put("sidecar.istio.io/inject", "false");
-        assertThat(scene.plan().status().state()).isEqualTo(ClusterState.CREATING);
-    }
-
-    private static Scene failedAsItWasMade() {
-        Scene scene = Scene.of(3, 0).withFreshNodes();
-        String origin = ServerConfig.origin(scene.spec()).hex();
-        scene.nodes.forEach(node -> {
-            node.origin = Optional.of(origin);
-            node.createdAt = Scene.NOW;
-            node.died("Error", 1, FATAL_LOG);
-        });
-        assertThat(scene.planAndRemember().status().state()).isEqualTo(ClusterState.FAILED);
-        return scene;
-    }
-
-    /** Two operators may have defaults of their own; each would go on removing what the other has made. */
-    @Test
-    void butNoPodGoesForItThatRuns() {
-        Scene scene = Scene.of(3, 0).withFreshNodes();
-        scene.nodes.forEach(node -> node.origin = Optional.of("00112233445566aa"));
-        assertThat(scene.plan().actions()).noneMatch(KubernetesAction.DeletePod.class::isInstance);
-    }
-
-    @Test
     void anUnusableInputChangesNothingThatRunsAndRepairGoesOn() {
         Scene scene = Scene.active(1, 1);
         scene.planAndRemember();
@@ -306,93 +239,9 @@ class PlannerTest {
         assertThat(plan.status().message()).contains("app");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"UPDATING", "INVALID"})
-    void whenAllIsLostAnEmptyClusterComesBackAndSaysSo(ClusterState before) {
-        Scene scene = Scene.of(2, 0).withFreshNodes();
-        scene.formed = true;
-        scene.published = Optional.of(before);
-        Plan plan = scene.plan();
-
-        assertThat(actions(plan, ValkeyAction.ClaimSlots.class)).hasSize(2);
-        assertThat(messages(plan)).contains("all nodes were lost with their data, forming an empty cluster");
-    }
-
-    /** Once the state is Invalid, the status no longer shows that the cluster was never Active. */
-    @Test
-    void aClusterWhoseWishBreaksBeforeItsFirstSlotHasLostNothing() {
-        Scene scene = Scene.of(2, 0).withFreshNodes();
-        scene.planAndRemember();
-        scene.unusable = Optional.of("ValkeyConfig 'gone' does not exist");
-        ClusterStatus told = scene.plan().status();
-        assertThat(told.state()).isEqualTo(ClusterState.INVALID);
-        scene.ledger = Ledger.EMPTY;
-        ClusterStatus toldByAnother = scene.plan(told).status();
-
-        scene.unusable = Optional.empty();
-        scene.formed = true;
-        for (ClusterStatus before : List.of(told, toldByAnother)) {
-            Plan plan = scene.plan(before);
-            assertThat(actions(plan, ValkeyAction.ClaimSlots.class)).hasSize(2);
-            assertThat(plan.status().conditions())
-                    .noneMatch(condition -> condition.type().equals("DataLost"));
-        }
-    }
-
-    @Test
-    void aClusterThatGotItsSlotsWhileItsWishWasBrokenHasSomethingToLose() {
-        Scene scene = Scene.active(2, 0);
-        scene.published = Optional.of(ClusterState.CREATING);
-        scene.planAndRemember();
-        scene.unusable = Optional.of("ValkeyConfig 'gone' does not exist");
-        ClusterStatus told = scene.plan().status();
-
-        Scene lost = Scene.of(2, 0).withFreshNodes();
-        lost.formed = true;
-        assertThat(messages(lost.plan(told))).contains("all nodes were lost with their data, forming an empty cluster");
-    }
-
-    /**
-     * Found by the simulator: one of two operators chose a member before the other's choice had started. Both members
-     * then claimed the same slots.
-     */
-    @Test
-    void afterALossOfAllWhoIsJustStartingIsWaitedForAndNotForLong() {
-        Scene scene = Scene.of(1, 1).withFreshNodes();
-        scene.formed = true;
-        scene.published = Optional.of(ClusterState.UPDATING);
-        SceneNode starting = scene.node(0, 0);
-        starting.phase = PodView.Phase.PENDING;
-        starting.noted = false;
-        starting.createdAt = scene.now.minusSeconds(3);
-        assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).isEmpty();
-
-        scene.now = starting.createdAt.plusSeconds(10);
-        assertThat(only(scene.plan(), ValkeyAction.ClaimSlots.class).node()).isEqualTo(scene.node(0, 1).name);
-        scene.now = starting.createdAt.minusSeconds(600);
-        assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).hasSize(1);
-    }
-
     @Test
     void equalInputsGiveEqualPlans() {
         assertThat(Scene.active(3, 1).plan()).isEqualTo(Scene.active(3, 1).plan());
-    }
-
-    @Test
-    void slotsComeBackThoughAPodOfAnotherShardCannotBePlaced() {
-        Scene scene = Scene.of(3, 0).withFreshNodes();
-        scene.formed = true;
-        scene.published = Optional.of(ClusterState.ACTIVE);
-        SceneNode stuck = scene.node(2, 0);
-        stuck.blocked(new PodView.Unschedulable("0/3 nodes are available: 3 Insufficient cpu."));
-        assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class))
-                .extracting(ValkeyAction.ClaimSlots::slots)
-                .containsExactly(SlotSet.share(0, 2), SlotSet.share(1, 2));
-
-        stuck.trouble = Optional.empty();
-        assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class))
-                .as("it may have been told to claim them a moment ago")
-                .isEmpty();
     }
 
     /** Whoever takes an image off the list wants to stop it. */

@@ -17,6 +17,10 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The walls of the house: who may know whom, and whose types may be seen from outside. */
@@ -108,6 +112,59 @@ class BoundaryTest {
             .dependOnClassesThat()
             .resideInAPackage(PLAN + ".*..");
 
+    @ArchTest
+    static final ArchRule LOOP_ROOMS_USE_ONLY_STEP =
+            rooms("core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load"), Set.of());
+
+    @ArchTest
+    static final ArchRule KUBERNETES_ROOMS_USE_ONLY_EARLIER_ONES = rooms(
+            "kubernetes",
+            List.of("resource", "http", "objects", "cache", "write", "watch"),
+            List.of("v06"),
+            Set.of("WakeListener", "WatchHealth", "KubernetesUnavailableException"));
+
+    @ArchTest
+    static final ArchRule VALKEY_ROOMS_USE_ONLY_EARLIER_ONES =
+            rooms("valkey", List.of("tls", "wire", "read", "command", "access"), List.of("failover"), Set.of());
+
+    /**
+     * Only a package and its rooms name these rooms. A room uses itself, the floors below it, and the {@code shared} types of the package.
+     *
+     * @param floors from the ground up
+     * @param top rooms that stand side by side on the last floor
+     */
+    private static ArchRule rooms(String house, List<String> floors, List<String> top, Set<String> shared) {
+        String root = BASE + house;
+        Function<JavaClass, String> room =
+                type -> type.getPackageName().substring(root.length()).replace(".", "");
+        Predicate<JavaClass> inside = type -> (type.getPackageName() + ".").startsWith(root + ".");
+        BiPredicate<JavaClass, JavaClass> allowed = (user, used) -> {
+            String to = room.apply(used);
+            if (!inside.test(user)) {
+                return to.isEmpty() || to.equals("resource");
+            }
+            String from = room.apply(user);
+            int floor = top.contains(from) ? floors.size() : floors.indexOf(from);
+            return from.isEmpty()
+                    || (floor >= 0
+                            && (from.equals(to)
+                                    || floors.subList(0, floor).contains(to)
+                                    || shared.contains(used.getSimpleName())));
+        };
+        return classes()
+                .should(new ArchCondition<>("use the rooms of " + house + " in the order " + floors + ", " + top) {
+                    @Override
+                    public void check(JavaClass type, ConditionEvents events) {
+                        for (Dependency use : type.getDirectDependenciesFromSelf()) {
+                            JavaClass target = use.getTargetClass().getBaseComponentType();
+                            if (inside.test(target) && !allowed.test(type, target)) {
+                                events.add(SimpleConditionEvent.violated(type, use.getDescription()));
+                            }
+                        }
+                    }
+                });
+    }
+
     private static ArchCondition<JavaClass> useOnlyLowerRooms() {
         return new ArchCondition<>("use only the planner's rooms below their own") {
             @Override
@@ -149,7 +206,8 @@ class BoundaryTest {
             .arePublic()
             .and()
             .areDeclaredInClassesThat()
-            .resideInAnyPackage(BASE + "kubernetes..", BASE + "valkey..", BASE + "core..", BASE + "app..")
+            .resideInAnyPackage(
+                    BASE + "kubernetes", BASE + "kubernetes.resource", BASE + "valkey", BASE + "core..", BASE + "app..")
             .and()
             .areDeclaredInClassesThat()
             .arePublic()

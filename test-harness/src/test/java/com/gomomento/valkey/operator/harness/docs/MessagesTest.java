@@ -30,8 +30,8 @@ class MessagesTest {
     private static final String COMMAND = "./dev maven -q -pl test-harness -am test -Dtest=MessagesTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest.jvm.args=-Dtranscripts.write=true";
     private static final Path CORE = Pages.ROOT.resolve("core/src/main/java/com/gomomento/valkey/operator/core");
-    private static final Path EXAMINER =
-            Pages.ROOT.resolve("valkey-adapter/src/main/java/com/gomomento/valkey/operator/valkey/Examiner.java");
+    private static final Path TLS_FILE_CHECK = Pages.ROOT.resolve(
+            "valkey-adapter/src/main/java/com/gomomento/valkey/operator/valkey/tls/TlsFileCheck.java");
     private static final Path PLANS = Pages.ROOT.resolve("core/src/test/resources/plans");
 
     /** What varies, and the end of a sentence. */
@@ -214,8 +214,8 @@ class MessagesTest {
                         CORE.resolve("declare"),
                         CORE.resolve("access"),
                         CORE.resolve("directive"),
-                        CORE.resolve("reconcile/AdoptionMessages.java"),
-                        EXAMINER)
+                        CORE.resolve("reconcile/adoption/AdoptionMessages.java"),
+                        TLS_FILE_CHECK)
                 .flatMap(part -> SourceTexts.below(part).stream())
                 .filter(MessagesTest::isSeen)
                 .forEach(text -> messages.merge(

@@ -13,7 +13,6 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.ClaimSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Forget;
-import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ActionResult.AlreadyDone;
 import com.gomomento.valkey.operator.core.port.ActionResult.Applied;
 import java.time.Duration;
@@ -78,6 +77,10 @@ class FailoverIT extends RealServers {
             takeovers.add(new Failover(replica.name(), cluster.id(replica), primary, Failover.Mode.TAKEOVER));
             planned.add(new Failover(replica.name(), cluster.id(replica), primary, Failover.Mode.GRACEFUL));
         }
+        // The first takeover brings a majority back, which could elect the second replica before it is told to take
+        // over.
+        assertThat(members.get(4).call("CONFIG", "SET", "cluster-replica-no-failover", "yes"))
+                .isEqualTo("OK");
         members.get(0).kill();
         members.get(1).kill();
         TestCluster survivors = new TestCluster(port, members.subList(2, 6));
@@ -91,13 +94,9 @@ class FailoverIT extends RealServers {
                                         .filter(line -> line.health() != Health.OK)
                                         .isPresent())));
         planned.forEach(failover -> rejected(survivors.run(failover), "not in sync"));
-        assertThat(survivors.run(takeovers.getFirst())).isInstanceOf(Applied.class);
-        // There is a majority again, which may elect the second replica just before it is told to take over.
-        ActionResult second = survivors.run(takeovers.getLast());
+        takeovers.forEach(takeover -> assertThat(survivors.run(takeover)).isInstanceOf(Applied.class));
         survivors.awaitAll("every slot served again", FailoverIT::served);
-        takeovers.forEach(takeover -> assertThat(survivors.run(takeover))
-                .as("%s, after the second was told: %s", takeover.node(), second)
-                .isInstanceOf(AlreadyDone.class));
+        takeovers.forEach(takeover -> assertThat(survivors.run(takeover)).isInstanceOf(AlreadyDone.class));
         assertThat(data.contents(members.get(3))).isEqualTo(before);
     }
 

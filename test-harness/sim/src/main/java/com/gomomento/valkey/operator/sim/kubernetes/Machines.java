@@ -9,6 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The scheduler, the kubelets, and the controller that removes the pods of lost machines. They place pods, start and
@@ -33,10 +35,11 @@ public final class Machines {
     private final SortedMap<String, Container> running = new TreeMap<>();
     private Predicate<String> hidden = _ -> false;
     private int machines;
-    private int podsPerMachine = 1_000;
+
     private int troubledImages;
-    private long memoryPerMachine = Long.MAX_VALUE;
+
     private final Resizes resizes;
+    final Scheduler scheduler;
 
     /** A container that really runs, whatever the API server says about its pod. */
     public record Container(ObjectKey pod, String podUid, String machine, String ip) {}
@@ -44,6 +47,7 @@ public final class Machines {
     /** Creates {@code count} machines. All of them are up. */
     public Machines(ApiServer api, Timeline timeline, Dice dice, Containers containers, int count) {
         this.api = api;
+        this.scheduler = new Scheduler(api);
         this.timeline = timeline;
         this.dice = dice;
         this.containers = containers;
@@ -99,17 +103,17 @@ public final class Machines {
 
     /** Limits the pods per machine. Pods that don't fit stay Pending. */
     public void limitPods(int perMachine) {
-        podsPerMachine = perMachine;
+        scheduler.limitPods(perMachine);
     }
 
     /** Limits the memory that the pods of a machine may ask for together. New pods that don't fit stay Pending. */
     public void limitMemory(long perMachineBytes) {
-        memoryPerMachine = perMachineBytes;
+        scheduler.limitMemory(perMachineBytes);
     }
 
     /** Returns the most memory that the pods of one machine ask for together. */
     public long mostMemory() {
-        return up.stream().mapToLong(this::askedMemory).max().orElse(0);
+        return up.stream().mapToLong(scheduler::askedMemory).max().orElse(0);
     }
 
     /** Sets how kubelets deal with resizes of running pods. */
@@ -175,7 +179,8 @@ public final class Machines {
     public void deleteNode(String machine) {
         cutKubeletOff(machine, true);
         on(machine).forEach(container -> leftBehind.add(container.podUid()));
-        podsOf(machine)
+        scheduler
+                .podsOf(machine)
                 .forEach(pod -> setState(
                         pod,
                         state -> state.finished()
@@ -194,7 +199,7 @@ public final class Machines {
         if (silent.remove(machine)) {
             up.add(machine);
             on(machine).forEach(this::catchUp);
-            podsOf(machine).stream()
+            scheduler.podsOf(machine).stream()
                     .filter(pod -> container(pod.uid()).isEmpty())
                     .forEach(pod -> catchUpWithout(pod, machine));
         }
@@ -219,48 +224,17 @@ public final class Machines {
     private void clearUpLater(String machine, int graceSeconds) {
         timeline.after(dice.between(2_000, 10_000), () -> {
             if (!up.contains(machine)) {
-                podsOf(machine).forEach(pod -> setState(pod, state -> state.finished() ? state : state.ready(false)));
+                scheduler
+                        .podsOf(machine)
+                        .forEach(pod -> setState(pod, state -> state.finished() ? state : state.ready(false)));
             }
         });
         timeline.after(dice.between(10_000, 30_000), () -> {
             if (!up.contains(machine)) {
-                podsOf(machine).forEach(pod -> api.delete(pod.key(), graceSeconds));
+                scheduler.podsOf(machine).forEach(pod -> api.delete(pod.key(), graceSeconds));
                 addMachine();
             }
         });
-    }
-
-    List<Stored> podsOf(String machine) {
-        return api.list(Kind.POD).stream()
-                .filter(pod -> pod.pod().state().machine().equals(Optional.of(machine)))
-                .toList();
-    }
-
-    /** A pod counts with what it asks for and with what it has, whichever is more. */
-    private long askedMemory(String machine) {
-        return podsOf(machine).stream()
-                .map(Stored::pod)
-                .filter(pod -> !pod.state().finished())
-                .mapToLong(pod -> Math.max(
-                        pod.limits().memoryBytes(),
-                        pod.state().inForce().map(PodView.Limits::memoryBytes).orElse(0L)))
-                .sum();
-    }
-
-    private boolean hasRoom(String machine, Stored pod) {
-        return memoryPerMachine == Long.MAX_VALUE
-                || askedMemory(machine) + pod.pod().limits().memoryBytes() <= memoryPerMachine;
-    }
-
-    /** Returns the memory of a machine that none of its pods has in force. */
-    long spareMemory(String machine) {
-        return memoryPerMachine
-                - podsOf(machine).stream()
-                        .map(pod -> pod.pod().state())
-                        .filter(state -> !state.finished())
-                        .mapToLong(state ->
-                                state.inForce().map(PodView.Limits::memoryBytes).orElse(0L))
-                        .sum();
     }
 
     /** True if the kubelet of a container hears what the API server says. */
@@ -304,16 +278,9 @@ public final class Machines {
         if (now.isEmpty() || now.get().pod().state().machine().isPresent()) {
             return;
         }
-        List<String> fitting = up.stream()
-                .filter(machine -> podsOf(machine).size() < podsPerMachine)
-                .filter(machine -> hasRoom(machine, pod) && api.nodes.admits(machine, pod))
-                .toList();
+        List<String> fitting = scheduler.fitting(up, pod);
         if (fitting.isEmpty()) {
-            boolean manyPods = up.stream().allMatch(machine -> podsOf(machine).size() >= podsPerMachine);
-            setState(
-                    pod,
-                    state -> state.troubled(new PodView.Unschedulable("0/" + up.size() + " nodes are available: "
-                            + up.size() + (manyPods ? " Too many pods." : " Insufficient memory."))));
+            setState(pod, state -> state.troubled(scheduler.refusal(up)));
             timeline.after(RETRY_MILLIS, () -> bind(pod));
             return;
         }
@@ -366,8 +333,8 @@ public final class Machines {
         return api.list(Kind.CONFIG_MAP).stream()
                 .filter(object -> secret && object.ownedBy(uid))
                 .flatMap(object -> object.content() instanceof Content.ServerConfig(String file)
-                        ? java.util.stream.Stream.of(file)
-                        : java.util.stream.Stream.empty())
+                        ? Stream.of(file)
+                        : Stream.empty())
                 .findFirst();
     }
 
@@ -427,7 +394,7 @@ public final class Machines {
                 .ifPresent(pod -> setState(pod, state -> state.finished() ? state : state.ended(exit)));
     }
 
-    void setState(Stored pod, java.util.function.UnaryOperator<Content.PodState> how) {
+    void setState(Stored pod, UnaryOperator<Content.PodState> how) {
         api.change(pod.key(), pod.uid(), content -> {
             Content.Pod now = (Content.Pod) content;
             return now.with(how.apply(now.state()));

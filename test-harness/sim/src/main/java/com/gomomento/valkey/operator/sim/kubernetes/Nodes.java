@@ -53,13 +53,13 @@ final class Nodes {
     }
 
     private void evict(String machine, Machines machines, ApiServer api, Timeline timeline) {
-        if (machines.podsOf(machine).isEmpty()) {
+        if (machines.scheduler.podsOf(machine).isEmpty()) {
             cordoned.remove(machine);
         }
         if (!cordoned.contains(machine)) {
             return;
         }
-        for (Stored pod : machines.podsOf(machine)) {
+        for (Stored pod : machines.scheduler.podsOf(machine)) {
             if (!pod.terminating() && (!isHealthy(pod) || hasSpare(pod.owner().orElse(""), api))) {
                 api.delete(pod.key(), 30);
             }

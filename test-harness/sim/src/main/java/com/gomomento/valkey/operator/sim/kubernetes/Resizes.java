@@ -79,7 +79,7 @@ public final class Resizes {
             return Optional.of(
                     new Delay(true, "Node didn't have enough capacity: memory, requested: " + asked.memoryBytes()));
         }
-        if (more > machines.spareMemory(container.machine())) {
+        if (more > machines.scheduler.spareMemory(container.machine())) {
             return Optional.of(
                     new Delay(true, "Node didn't have enough resource: memory, requested: " + asked.memoryBytes()));
         }

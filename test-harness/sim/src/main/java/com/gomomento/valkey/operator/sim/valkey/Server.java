@@ -1,9 +1,7 @@
 package com.gomomento.valkey.operator.sim.valkey;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
@@ -12,8 +10,6 @@ import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -40,10 +36,9 @@ public final class Server extends ServerProcess {
     private final ClusterCommands commands;
     private final ClientPort clients;
     private final Memory memory;
+    private final Reports reports;
 
     private boolean stateDirty = true;
-    private Optional<Beliefs> view = Optional.empty();
-    private long viewVersion = -1;
 
     Server(
             ValkeyNetwork network,
@@ -54,6 +49,7 @@ public final class Server extends ServerProcess {
             long nodeTimeoutMillis) {
         super(ip, hostname, release, network::now);
         this.network = network;
+        this.reports = new Reports(this, network);
         this.nodeTimeoutMillis = nodeTimeoutMillis;
         Peer self = new Peer(id, ip, network.now());
         self.hostname = hostname;
@@ -107,47 +103,17 @@ public final class Server extends ServerProcess {
 
     /** Same, with the current values of the directives in {@code asked}. */
     public NodeReport.Reachable report(Set<String> asked) {
-        SortedMap<String, String> told = new TreeMap<>();
-        SortedMap<String, String> all = directives();
-        for (String name : asked) {
-            String value = all.get(name);
-            if (value != null) {
-                told.put(name, value);
-            }
-        }
-        return new NodeReport.Reachable(
-                id(),
-                release().toString(),
-                table.self.role,
-                table.self.isReplica() ? Optional.of(replication.link()) : Optional.empty(),
-                new ReplicationOffset(replication.offset()),
-                clusterOk(),
-                table.currentEpoch,
-                view(),
-                migrations.told(),
-                memory.use(data.size() * network.bytesPerKey()),
-                told,
-                memory.load());
+        return reports.report(asked);
     }
 
     /** Returns how much data each of its own slots holds, from {@code CLUSTER SLOT-STATS} and {@code INFO}. */
     public SlotSizes slotSizes() {
-        SortedMap<Integer, Long> sizes = new TreeMap<>();
-        for (SlotRange range : ownSlots().ranges()) {
-            for (int slot = range.first(); slot <= range.last(); slot++) {
-                sizes.put(slot, data.keysOf(slot).size() * network.bytesPerKey());
-            }
-        }
-        return SlotSizes.of(sizes);
+        return reports.slotSizes();
     }
 
     /** Returns only the answer to {@code CLUSTER NODES}. */
     public Beliefs view() {
-        if (view.isEmpty() || viewVersion != table.version()) {
-            view = Optional.of(network.beliefs().of(table));
-            viewVersion = table.version();
-        }
-        return view.get();
+        return reports.view();
     }
 
     // Commands of an administrator

@@ -1,0 +1,192 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Account;
+import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Charge;
+import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Purpose;
+import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Rank;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.http.Weight;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** Decides which objects of one kind the mirror keeps, and notes the {@link Gaps} that this leaves. Its cache guards it. */
+public final class Admission {
+
+    /** A cluster of 500 members that are all replaced at once stays below this. */
+    public static final int MOST_PER_CLUSTER = 1100;
+
+    /** The threads of a cluster, and what its steps remember. */
+    private static final int PER_CLUSTER = 16 << 10;
+
+    /** The plan for a member that a cluster asks for, whether or not it exists. */
+    private static final int PER_DECLARED_MEMBER = 2 << 10;
+
+    /** The rules of a role, written out for one permission. */
+    private static final int PER_PERMISSION = 1 << 10;
+
+    /** The connection to a pod's server, and its report. */
+    private static final int PER_POD = 4 << 10;
+
+    private static final int PER_SLOT = 256;
+
+    /** Steps hold what a cluster and its Secrets say in further forms, such as resolved and parsed. */
+    private static final int COPIES = 2;
+
+    private final ResourceKind kind;
+    private final Budgets budgets;
+    private final BiPredicate<String, String> isCluster;
+    private final Map<ObjectName, Charge> charges = new HashMap<>();
+
+    /**
+     * The most that steps have ever copied of an object, by its account and name. They remember the last usable spec, passwords and
+     * certificates. So this charge outlives the object, and ends with its cluster.
+     */
+    private final Map<Copy, Charge> copies = new HashMap<>();
+
+    private record Copy(Account account, String name) {}
+
+    private final Gaps gaps = new Gaps();
+
+    /** {@code isCluster} says whether the mirror has a cluster with this namespace and UID. */
+    Admission(ResourceKind kind, Budgets budgets, BiPredicate<String, String> isCluster) {
+        this.kind = kind;
+        this.budgets = budgets;
+        this.isCluster = isCluster;
+    }
+
+    static Admission unlimited(ResourceKind kind) {
+        return new Admission(kind, new Budgets(Long.MAX_VALUE / 2), (_, _) -> false);
+    }
+
+    Gaps gaps() {
+        return gaps;
+    }
+
+    /**
+     * Makes room for an object, in place of the one with its name. Returns why there is none.
+     *
+     * @param siblings how many other objects of this kind its cluster has
+     */
+    Optional<String> admit(Cached<?> object, int siblings) {
+        String namespace = object.name().namespace();
+        if (namespace.isEmpty()) {
+            // Only administrators can write these.
+            return Optional.empty();
+        }
+        long now = System.nanoTime();
+        Optional<Charge> before = Optional.ofNullable(charges.get(object.name()));
+        Optional<String> wantedBy = kind == ResourceKind.CLUSTER ? Optional.of(object.uid()) : wantedBy(object);
+        Optional<String> known = wantedBy.filter(uid -> kind == ResourceKind.CLUSTER || isCluster.test(namespace, uid));
+        Charge charge = new Charge(
+                new Account(namespace, known.isPresent() ? Purpose.CLUSTER : Purpose.OTHERS, known.orElse("")),
+                bytes(object));
+        Optional<String> refusal = known.isPresent() && siblings >= MOST_PER_CLUSTER
+                ? Optional.of("more than " + MOST_PER_CLUSTER + " objects of the kind " + kind.kind()
+                        + " name this cluster as their owner; delete those that the operator did not create")
+                : book(object, before, charge);
+        if (refusal.isEmpty()) {
+            charges.put(object.name(), charge);
+        } else if (known.isPresent() && kind != ResourceKind.CLUSTER) {
+            gaps.ofCluster(namespace, known.get(), refusal.get());
+        } else if (wantedBy.isPresent()) {
+            gaps.ofUnknownCluster(namespace, now, refusal.get());
+        }
+        return refusal;
+    }
+
+    private Optional<String> book(Cached<?> object, Optional<Charge> before, Charge charge) {
+        Rank rank = rank(object, before);
+        Copy copy = new Copy(charge.account(), object.name().name());
+        long copied = Optional.ofNullable(copies.get(copy)).map(Charge::bytes).orElse(0L);
+        long more = charge.account().purpose() == Purpose.CLUSTER ? Math.max(0, copied(object) - copied) : 0;
+        Optional<String> refusal = budgets.replace(before, new Charge(charge.account(), charge.bytes() + more), rank);
+        if (refusal.isEmpty() && more > 0) {
+            copies.put(copy, new Charge(charge.account(), copied + more));
+        }
+        return refusal;
+    }
+
+    /** Gives back what was booked for the steps of clusters that are gone. */
+    void sweep() {
+        copies.values().removeIf(charge -> {
+            boolean gone = !isCluster.test(
+                    charge.account().namespace(), charge.account().cluster());
+            if (gone) {
+                budgets.release(charge);
+            }
+            return gone;
+        });
+    }
+
+    /** Books the small rest of a cluster that has outgrown its budget. It may exceed the budget, so that its status is written. */
+    void keepAnyway(Cached<?> cluster) {
+        release(cluster.name());
+        Charge charge =
+                new Charge(new Account(cluster.name().namespace(), Purpose.CLUSTER, cluster.uid()), bytes(cluster));
+        budgets.force(charge);
+        charges.put(cluster.name(), charge);
+    }
+
+    void release(ObjectName name) {
+        Optional.ofNullable(charges.remove(name)).ifPresent(budgets::release);
+    }
+
+    /** Returns the UID of the cluster that would miss the object. Of other kinds than members, a cluster reads only its own names. */
+    private Optional<String> wantedBy(Cached<?> object) {
+        return object.owner()
+                .filter(owner -> switch (kind) {
+                    case POD, NODE -> true;
+                    case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
+                        Observer.reads(
+                                        kind,
+                                        Mirror.key(new ObjectName(object.name().namespace(), owner.name())))
+                                .contains(object.name());
+                    case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
+                })
+                .map(Cached.Owner::uid);
+    }
+
+    private static Rank rank(Cached<?> object, Optional<Charge> before) {
+        if (object.value() instanceof Readers.ClusterSeen cluster
+                && Mirror.readable(cluster.declaration())
+                        .flatMap(ClusterDeclaration::formedAt)
+                        .isEmpty()) {
+            return before.isPresent() ? Rank.NEW : Rank.NEWCOMER;
+        }
+        return before.isPresent() ? Rank.KEPT : Rank.NEW;
+    }
+
+    private long bytes(Cached<?> object) {
+        long members = declaration(object)
+                .map(cluster -> Math.clamp(cluster.shards() * (1L + cluster.replicasPerShard()), 0, MOST_PER_CLUSTER))
+                .orElse(0);
+        return PER_SLOT
+                + Weight.of(object)
+                + members * PER_DECLARED_MEMBER
+                + (kind == ResourceKind.CLUSTER ? PER_CLUSTER : 0)
+                + (kind == ResourceKind.POD ? PER_POD : 0);
+    }
+
+    private long copied(Cached<?> object) {
+        return kind == ResourceKind.SECRET
+                ? COPIES * Weight.of(object.value())
+                : declaration(object)
+                        .map(cluster -> COPIES * Weight.of(cluster)
+                                + cluster.acl().stream()
+                                        .mapToLong(user -> (long) PER_PERMISSION
+                                                * user.permissions().size())
+                                        .sum())
+                        .orElse(0L);
+    }
+
+    private static Optional<ClusterDeclaration> declaration(Cached<?> object) {
+        return object.value() instanceof Readers.ClusterSeen cluster
+                ? Mirror.readable(cluster.declaration())
+                : Optional.empty();
+    }
+}

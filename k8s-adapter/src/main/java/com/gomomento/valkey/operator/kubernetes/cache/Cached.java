@@ -1,0 +1,76 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import java.util.Optional;
+
+/**
+ * What the mirror keeps of one object.
+ *
+ * @param uid tells the object from an earlier one with the same name
+ * @param resourceVersion compared as a number. Kubernetes guarantees this since 1.35 and has always worked this way
+ * @param owner the ValkeyCluster that controls the object; empty if none does
+ * @param value what the operator reads from the object
+ * @param incomplete why {@code value} lacks something that the object has, so that nothing may be decided from it
+ */
+public record Cached<T>(
+        ObjectName name,
+        String uid,
+        String resourceVersion,
+        Optional<Owner> owner,
+        T value,
+        Optional<String> incomplete) {
+
+    /** A ValkeyCluster, as named in an owner reference. */
+    public record Owner(String uid, String name) {}
+
+    static <T> Cached<T> of(KubeObject object, T value, Optional<String> incomplete) {
+        Optional<Owner> owner = owner(object);
+        return new Cached<>(object.objectName(), object.uid(), object.resourceVersion(), owner, value, incomplete);
+    }
+
+    /** Returns a copy with a smaller value. */
+    Cached<T> reducedTo(T rest, String why) {
+        return new Cached<>(name, uid, resourceVersion, owner, rest, Optional.of(why));
+    }
+
+    /** The ValkeyCluster that controls {@code object}. Other owner references are ignored. */
+    public static Optional<Owner> owner(KubeObject object) {
+        return object.metadata().objects("ownerReferences").stream()
+                .filter(reference -> reference.flag("controller"))
+                .filter(reference -> reference.text("kind").equals(Optional.of(ValkeyKind.CLUSTER.kind())))
+                .filter(reference -> reference.text("apiVersion").orElse("").startsWith(ValkeyKind.GROUP + "/"))
+                .map(reference -> new Owner(
+                        reference.text("uid").orElse(""), reference.text("name").orElse("")))
+                .filter(owner -> !owner.name().isBlank())
+                .findFirst();
+    }
+
+    public boolean ownedBy(String clusterUid) {
+        return owner.isPresent() && owner.get().uid().equals(clusterUid);
+    }
+
+    /** True if both look the same to readers of the mirror. The {@code resourceVersion} may differ. */
+    boolean looksLike(Cached<T> other) {
+        return uid.equals(other.uid)
+                && owner.equals(other.owner)
+                && value.equals(other.value)
+                && incomplete.equals(other.incomplete);
+    }
+
+    /** True if this state is the same as {@code other} or newer. */
+    boolean reaches(Cached<T> other) {
+        return resourceVersion.equals(other.resourceVersion) || isLaterThan(other.resourceVersion);
+    }
+
+    boolean isLaterThan(String version) {
+        try {
+            return Long.compareUnsigned(Long.parseUnsignedLong(resourceVersion), Long.parseUnsignedLong(version)) > 0;
+        } catch (NumberFormatException e) {
+            // Versions of other stores than Kubernetes' own may not be numbers. Then the state that arrives last counts
+            // as the newest.
+            return true;
+        }
+    }
+}

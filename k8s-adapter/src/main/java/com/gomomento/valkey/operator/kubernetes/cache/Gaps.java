@@ -1,0 +1,64 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Remembers for which clusters the mirror of one kind lacks objects, so that these are never taken for gone. It doesn't remember
+ * the objects, because their number has no limit. A gap ends when {@code Recount} has listed the namespace without leaving out
+ * any object of the cluster. All times are in {@link System#nanoTime}.
+ */
+public final class Gaps {
+
+    private record Mark(long at, String sentence) {}
+
+    /** Objects were left out whose cluster was not known. It may become known later. */
+    private record Strangers(Mark first, long last, Optional<Long> listedAt) {}
+
+    private final Map<String, Map<String, Mark>> clusters = new HashMap<>();
+    private final Map<String, Strangers> strangers = new HashMap<>();
+
+    public synchronized void ofCluster(String namespace, String uid, String sentence) {
+        clusters.computeIfAbsent(namespace, _ -> new HashMap<>()).put(uid, new Mark(System.nanoTime(), sentence));
+    }
+
+    /** {@code at} is a time before the cluster was found to be unknown. */
+    synchronized void ofUnknownCluster(String namespace, long at, String sentence) {
+        strangers.merge(
+                namespace,
+                new Strangers(new Mark(at, sentence), at, Optional.empty()),
+                (earlier, _) -> new Strangers(earlier.first(), at, earlier.listedAt()));
+    }
+
+    /** Returns why objects of a cluster may be missing. */
+    synchronized Optional<String> of(String namespace, String uid, long knownSince) {
+        return Optional.ofNullable(clusters.getOrDefault(namespace, Map.of()).get(uid))
+                .or(() -> Optional.ofNullable(strangers.get(namespace))
+                        .filter(gap -> gap.first().at() - knownSince <= 0
+                                && gap.listedAt()
+                                        .filter(at -> at - knownSince > 0)
+                                        .isEmpty())
+                        .map(Strangers::first))
+                .map(Mark::sentence);
+    }
+
+    public synchronized Set<String> namespaces() {
+        Set<String> all = new TreeSet<>(clusters.keySet());
+        all.addAll(strangers.keySet());
+        return all;
+    }
+
+    /** Ends the gaps that a whole list of the namespace, requested at this time, has not renewed. */
+    public synchronized void listed(String namespace, long asked) {
+        clusters.computeIfPresent(namespace, (_, marks) -> {
+            marks.values().removeIf(mark -> mark.at() - asked < 0);
+            return marks.isEmpty() ? null : marks;
+        });
+        strangers.computeIfPresent(
+                namespace,
+                (_, gap) -> gap.last() - asked < 0 ? null : new Strangers(gap.first(), gap.last(), Optional.of(asked)));
+    }
+}

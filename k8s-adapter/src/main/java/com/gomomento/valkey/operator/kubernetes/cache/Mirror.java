@@ -1,0 +1,169 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.References;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.observe.Machine;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.LabelSelector;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The operator's copy of the watched objects, one cache for each kind. */
+public final class Mirror {
+
+    /** The {@code target} of this module's log lines. */
+    public static final String TARGET = "operator.kubernetes";
+
+    public final Budgets memory;
+    public final KindCache<Readers.ClusterSeen> clusters;
+    public final KindCache<Decoded<NodeRecord>> nodes;
+    final KindCache<Catalog.Entry<Catalog.Config>> configs;
+    final KindCache<Catalog.Entry<Catalog.Image>> images;
+    final KindCache<Catalog.Entry<Catalog.AccessRole>> roles;
+    public final KindCache<Decoded<PodView>> pods;
+    final KindCache<Readers.ServiceSeen> services;
+    public final KindCache<Readers.ConfigMapSeen> configMaps;
+    public final KindCache<Readers.SecretSeen> secrets;
+    final KindCache<Readers.BudgetSeen> budgets;
+
+    final KindCache<LabelSelector> otherBudgets;
+    private final KindCache<Machine> machines;
+
+    /** All steps share one copy until a machine changes. */
+    private Optional<Map<String, Machine>> machinesByName = Optional.empty();
+
+    public Mirror() {
+        this(new Budgets(Runtime.getRuntime().maxMemory()));
+    }
+
+    public Mirror(Budgets memory) {
+        this.memory = memory;
+        clusters = cache(ResourceKind.CLUSTER, Readers::cluster);
+        nodes = cache(ResourceKind.NODE, Readers::node);
+        configs = cache(ResourceKind.CONFIG, Readers::config);
+        images = cache(ResourceKind.IMAGE, Readers::image);
+        roles = cache(ResourceKind.ROLE, Readers::role);
+        pods = cache(ResourceKind.POD, Readers::pod);
+        services = cache(ResourceKind.SERVICE, Readers::service);
+        configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
+        secrets = cache(ResourceKind.SECRET, Readers::secret);
+        budgets = cache(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
+        otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
+        machines = cache(ResourceKind.MACHINE, Readers::machine);
+        clusters.reduceBy(Readers.ClusterSeen::withoutSpec);
+    }
+
+    private <T> KindCache<T> cache(ResourceKind kind, Function<KubeObject, T> reader) {
+        return new KindCache<>(
+                kind,
+                reader,
+                new Admission(
+                        kind,
+                        memory,
+                        (namespace, uid) -> clusters.since(namespace, uid).isPresent()));
+    }
+
+    /** Returns why the mirror may lack objects of this cluster. */
+    Optional<String> gap(ClusterDeclaration cluster) {
+        String namespace = cluster.key().namespace();
+        long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
+        return Stream.of(ResourceKind.values())
+                .filter(kind -> kind != ResourceKind.CLUSTER)
+                .flatMap(kind -> of(kind).gaps().of(namespace, cluster.uid(), since).stream())
+                .findFirst();
+    }
+
+    synchronized Map<String, Machine> machines() {
+        if (machinesByName.isEmpty()) {
+            machinesByName = Optional.of(Map.copyOf(byName(machines)));
+        }
+        return machinesByName.get();
+    }
+
+    public synchronized void machinesChanged() {
+        machinesByName = Optional.empty();
+    }
+
+    /** The clusters with a pod on this machine. */
+    public List<ClusterKey> tenantsOf(String machine) {
+        return pods.all().stream()
+                .filter(pod -> pod.value() instanceof Decoded.Usable<PodView>(PodView view)
+                        && view.machine().equals(Optional.of(machine)))
+                .flatMap(pod ->
+                        pod.owner().map(owner -> new ClusterKey(pod.name().namespace(), owner.name())).stream())
+                .distinct()
+                .toList();
+    }
+
+    public KindCache<?> of(ResourceKind kind) {
+        return switch (kind) {
+            case CLUSTER -> clusters;
+            case NODE -> nodes;
+            case CONFIG -> configs;
+            case IMAGE -> images;
+            case ROLE -> roles;
+            case POD -> pods;
+            case SERVICE -> services;
+            case CONFIG_MAP -> configMaps;
+            case SECRET -> secrets;
+            case DISRUPTION_BUDGET -> budgets;
+            case OTHER_BUDGET -> otherBudgets;
+            case MACHINE -> machines;
+        };
+    }
+
+    public SortedSet<ClusterKey> clusterKeys() {
+        SortedSet<ClusterKey> keys = new TreeSet<>();
+        clusters.all().forEach(cluster -> keys.add(key(cluster.name())));
+        return keys;
+    }
+
+    public Catalog catalog() {
+        return new Catalog(byName(configs), byName(images), byName(roles));
+    }
+
+    /** The clusters that use a catalog object, directly or through a ValkeyConfig's {@code baseRef}. */
+    public List<ClusterKey> usersOf(ResourceKind kind, String name) {
+        Catalog catalog = catalog();
+        return clusters.all().stream()
+                .map(cluster -> cluster.value().declaration())
+                .flatMap(declaration -> readable(declaration).stream())
+                .filter(cluster -> References.of(cluster, catalog).stream()
+                        .anyMatch(used -> LateReferences.kind(used.kind()) == kind
+                                && used.name().equals(name)))
+                .map(ClusterDeclaration::key)
+                .toList();
+    }
+
+    public static ClusterKey key(ObjectName name) {
+        return new ClusterKey(name.namespace(), name.name());
+    }
+
+    public static Optional<ClusterDeclaration> readable(Decoded<ClusterDeclaration> decoded) {
+        return switch (decoded) {
+            case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration value) -> Optional.of(value);
+            case Decoded.Unusable<ClusterDeclaration> _ -> Optional.empty();
+        };
+    }
+
+    private static <T> SortedMap<String, T> byName(KindCache<T> cache) {
+        SortedMap<String, T> byName = new TreeMap<>();
+        cache.all().forEach(object -> byName.put(object.name().name(), object.value()));
+        return byName;
+    }
+}

@@ -1,0 +1,217 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Tenant;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Builds the core's view of one cluster from the mirror. Only references that are missing there are read from the API
+ * server.
+ *
+ * <p>An object belongs to the cluster only if the cluster's UID controls it, whatever its name or labels are (invariant
+ * S14). If one member can't be read or was left out, the whole cluster counts as obscured, because a missing member would look lost.
+ */
+public final class Observer {
+
+    /** The status names so many disruption budgets of other people. */
+    private static final int MOST_OTHER_BUDGETS = 10;
+
+    private final Mirror mirror;
+    private final LateReferences references;
+    private final KnownCredentials known;
+
+    public Observer(Mirror mirror, LateReferences references, KnownCredentials known) {
+        this.mirror = mirror;
+        this.references = references;
+        this.known = known;
+    }
+
+    public Snapshot observe(ClusterKey key) {
+        Optional<Cached<Readers.ClusterSeen>> cluster = mirror.clusters.get(ObjectName.of(key));
+        return cluster.<Snapshot>map(found -> switch (found.value().declaration()) {
+                    case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration) ->
+                        present(declaration, found);
+                    case Decoded.Unusable<ClusterDeclaration>(String sentence) -> new Undecodable(sentence);
+                })
+                .orElseGet(() -> {
+                    known.forget(key);
+                    return new Gone();
+                });
+    }
+
+    private Snapshot present(ClusterDeclaration declaration, Cached<Readers.ClusterSeen> cluster) {
+        String uid = declaration.uid();
+        Readers.ClusterSeen seen = cluster.value();
+        try {
+            refuse(cluster.incomplete());
+            refuse(mirror.gap(declaration));
+            reads(ResourceKind.SECRET, declaration.key())
+                    .forEach(name -> refuse(mirror.secrets
+                            .get(name)
+                            .filter(secret -> secret.ownedBy(uid))
+                            .flatMap(Cached::incomplete)));
+            Optional<Credentials> stored = credentials(mirror, declaration);
+            stored.ifPresent(credentials -> known.remember(declaration.key(), uid, credentials));
+            // ValkeyNodes are read first, so that a pod which one of them names is not missed.
+            SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, declaration);
+            SortedMap<NodeName, PodView> pods = members(mirror.pods, declaration);
+            KubernetesView view = new KubernetesView(
+                    records,
+                    pods,
+                    own(
+                                    mirror.services,
+                                    Names.service(declaration.key()),
+                                    uid,
+                                    service -> Optional.of(
+                                            service.upToDate() && service.namesUnready() == seen.servesUnready()))
+                            .orElse(false),
+                    own(
+                            mirror.configMaps,
+                            Names.serverConfig(declaration.key()),
+                            uid,
+                            Readers.ConfigMapSeen::serverConfig),
+                    credentialsInUse(mirror, known, declaration),
+                    stored.isPresent(),
+                    accessFile(mirror, declaration),
+                    own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
+                            .map(Readers.BudgetSeen::minAvailable)
+                            .orElse(OptionalInt.empty()),
+                    own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
+                    own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
+                    new Surroundings(
+                            mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer()));
+            // An object may have been left out while the others were read.
+            refuse(mirror.gap(declaration));
+            boolean invalid = seen.status()
+                    .filter(status -> status.state() == ClusterState.INVALID)
+                    .isPresent();
+            return switch (references.catalogFor(declaration, invalid)) {
+                case Decoded.Usable<Catalog>(Catalog catalog) ->
+                    new Present(declaration, catalog.withTenant(tenant(seen)), view, seen.status());
+                case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
+            };
+        } catch (UnreadableMemberException e) {
+            return new Obscured(declaration, seen.status(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the names under which a cluster has objects of a kind, other than members. */
+    public static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
+        return switch (kind) {
+            case SERVICE -> List.of(Names.service(key));
+            case CONFIG_MAP -> List.of(Names.serverConfig(key));
+            case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
+            case SECRET ->
+                List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
+            case CLUSTER, NODE, POD, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> List.of();
+        };
+    }
+
+    /** Returns what the ValkeyCluster says beyond its declaration. */
+    public static Tenant tenant(Readers.ClusterSeen seen) {
+        Tenant tenant = seen.unreadUsers().map(Tenant.UNKNOWN::withUnreadUsers).orElse(Tenant.UNKNOWN);
+        return ShardFields.of(seen.resource())
+                .autoscaling()
+                .map(bounds -> tenant.withAutoscalingMaxShards(bounds.maxShards()))
+                .orElse(tenant);
+    }
+
+    private static void refuse(Optional<String> sentence) {
+        if (sentence.isPresent()) {
+            throw new UnreadableMemberException(sentence.get());
+        }
+    }
+
+    private List<String> otherBudgets(ClusterDeclaration cluster, Collection<PodView> pods) {
+        return mirror.otherBudgets.in(cluster.key().namespace()).stream()
+                .filter(budget -> !budget.ownedBy(cluster.uid())
+                        && pods.stream().map(PodView::labels).anyMatch(budget.value()::selects))
+                .map(budget -> budget.name().name())
+                .limit(MOST_OTHER_BUDGETS)
+                .toList();
+    }
+
+    /**
+     * The passwords that the running servers use. They stay known if somebody deletes the Secret and a quota stops the
+     * operator from creating it again.
+     */
+    public static Optional<Credentials> credentialsInUse(
+            Mirror mirror, KnownCredentials known, ClusterDeclaration owner) {
+        return credentials(mirror, owner)
+                .or(() -> known.of(owner.key(), owner.uid()))
+                .or(() -> own(mirror.secrets, Names.access(owner.key()), owner.uid(), Readers.SecretSeen::credentials));
+    }
+
+    /** The internal users' passwords in the {@code -internal} Secret. */
+    public static Optional<Credentials> credentials(Mirror mirror, ClusterDeclaration owner) {
+        return own(mirror.secrets, Names.credentials(owner.key()), owner.uid(), Readers.SecretSeen::credentials);
+    }
+
+    /**
+     * The access files, but only if the same Secret also holds a correct copy of the passwords. The passwords are
+     * restored from that copy if their own Secret is deleted.
+     */
+    public static Optional<AclFile> accessFile(Mirror mirror, ClusterDeclaration owner) {
+        Optional<Credentials> passwords = credentials(mirror, owner);
+        return own(mirror.secrets, Names.access(owner.key()), owner.uid(), Optional::of)
+                .filter(secret -> passwords.isEmpty() || secret.credentials().equals(passwords))
+                .flatMap(Readers.SecretSeen::aclFile);
+    }
+
+    private static <T> SortedMap<NodeName, T> members(KindCache<Decoded<T>> cache, ClusterDeclaration cluster) {
+        SortedMap<NodeName, T> members = new TreeMap<>();
+        for (Cached<Decoded<T>> object : cache.ownedBy(cluster.key().namespace(), cluster.uid())) {
+            refuse(object.incomplete());
+            switch (object.value()) {
+                case Decoded.Usable<T>(T value) ->
+                    members.put(new NodeName(object.name().name()), value);
+                case Decoded.Unusable<T>(String sentence) ->
+                    throw new UnreadableMemberException(
+                            cache.kind().kind() + " " + object.name().name() + ": " + sentence);
+            }
+        }
+        return members;
+    }
+
+    private static <T, V> Optional<V> own(
+            KindCache<T> cache, ObjectName name, String uid, Function<T, Optional<V>> part) {
+        return cache.get(name).filter(object -> object.ownedBy(uid)).flatMap(object -> part.apply(object.value()));
+    }
+
+    /** Stops reading one cluster. This class catches it. */
+    private static final class UnreadableMemberException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnreadableMemberException(String sentence) {
+            super(sentence);
+        }
+    }
+}

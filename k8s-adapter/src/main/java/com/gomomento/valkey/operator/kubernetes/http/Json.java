@@ -1,0 +1,79 @@
+package com.gomomento.valkey.operator.kubernetes.http;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads JSON into maps and lists, and writes it. Typed Kubernetes models or Jackson's data binding would use more
+ * memory than all the objects they hold.
+ */
+public final class Json {
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private Json() {}
+
+    /**
+     * Reads one JSON object.
+     *
+     * @throws IOException if the text is not a JSON object
+     */
+    public static Map<String, Object> read(byte[] text) throws IOException {
+        return JsonReader.object(new ByteArrayInputStream(text), Intake.USUAL).fields();
+    }
+
+    /**
+     * Writes maps in key order, so that equal values give equal bytes. Nulls are written, because a merge patch removes
+     * a field with a null.
+     */
+    public static byte[] write(Object value) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JsonGenerator generator = FACTORY.createGenerator(bytes)) {
+            write(generator, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory failed", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void write(JsonGenerator generator, Object value) throws IOException {
+        switch (value) {
+            case null -> generator.writeNull();
+            case Map<?, ?> map -> writeObject(generator, map);
+            case List<?> list -> writeArray(generator, list);
+            case String text -> generator.writeString(text);
+            case Boolean flag -> generator.writeBoolean(flag);
+            case Integer number -> generator.writeNumber(number);
+            case Long number -> generator.writeNumber(number);
+            case Double number -> generator.writeNumber(number);
+            default -> throw new IllegalArgumentException("no JSON for " + value.getClass());
+        }
+    }
+
+    private static void writeArray(JsonGenerator generator, List<?> elements) throws IOException {
+        generator.writeStartArray();
+        for (Object element : elements) {
+            write(generator, element);
+        }
+        generator.writeEndArray();
+    }
+
+    private static void writeObject(JsonGenerator generator, Map<?, ?> fields) throws IOException {
+        SortedMap<String, Object> sorted = new TreeMap<>();
+        fields.forEach((name, value) -> sorted.put(String.valueOf(name), value));
+        generator.writeStartObject();
+        for (Map.Entry<String, Object> field : sorted.entrySet()) {
+            generator.writeFieldName(field.getKey());
+            write(generator, field.getValue());
+        }
+        generator.writeEndObject();
+    }
+}

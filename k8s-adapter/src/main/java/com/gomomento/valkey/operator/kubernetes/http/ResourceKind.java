@@ -1,0 +1,88 @@
+package com.gomomento.valkey.operator.kubernetes.http;
+
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import java.util.Optional;
+
+/** The kinds that the operator watches and writes, with their API paths. */
+public enum ResourceKind {
+    CLUSTER(ValkeyKind.CLUSTER),
+    NODE(ValkeyKind.NODE),
+    CONFIG(ValkeyKind.CONFIG),
+    IMAGE(ValkeyKind.IMAGE),
+    ROLE(ValkeyKind.ROLE),
+    POD("Pod", "", "v1", "pods"),
+    SERVICE("Service", "", "v1", "services"),
+    CONFIG_MAP("ConfigMap", "", "v1", "configmaps"),
+    SECRET("Secret", "", "v1", "secrets"),
+    DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
+    OTHER_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
+    MACHINE("Node", "", "v1", "nodes");
+
+    private final String kind;
+    private final String group;
+    private final String version;
+    private final String plural;
+    private final boolean namespaced;
+    private final boolean labelled;
+
+    ResourceKind(ValkeyKind custom) {
+        this.kind = custom.kind();
+        this.group = ValkeyKind.GROUP;
+        this.version = ValkeyKind.VERSION;
+        this.plural = custom.plural();
+        this.namespaced = custom.namespaced();
+        this.labelled = false;
+    }
+
+    /** A built-in kind. In namespaces, mostly only objects with the operator's label are watched. */
+    ResourceKind(String kind, String group, String version, String plural) {
+        this.kind = kind;
+        this.group = group;
+        this.version = version;
+        this.plural = plural;
+        this.namespaced = !kind.equals("Node");
+        this.labelled = namespaced;
+    }
+
+    public String kind() {
+        return kind;
+    }
+
+    /** The {@code apiVersion} of such an object. */
+    public String apiVersion() {
+        return group.isEmpty() ? version : group + "/" + version;
+    }
+
+    /** The label that watched objects must have. Empty if all objects are watched. */
+    public Optional<String> labelSelector() {
+        return labelled
+                ? Optional.of(Markers.MANAGED_BY + (this == OTHER_BUDGET ? "!=" : "=") + Markers.OPERATOR)
+                : Optional.empty();
+    }
+
+    /** The path of all objects in all namespaces. */
+    public String path() {
+        return root() + "/" + plural;
+    }
+
+    /** The path of the objects in one namespace. New objects are posted there. */
+    public String path(String namespace) {
+        return namespaced ? root() + "/namespaces/" + namespace + "/" + plural : path();
+    }
+
+    /** The path of one object. */
+    public String path(ObjectName name) {
+        return path(name.namespace()) + "/" + name.name();
+    }
+
+    /** The object's name in the log fields {@code object.ref} and {@code object.reason}. */
+    public String reference(ObjectName name) {
+        String reference = kind + "." + version + "." + group + "/" + name.name();
+        return name.namespace().isEmpty() ? reference : reference + "." + name.namespace();
+    }
+
+    private String root() {
+        return group.isEmpty() ? "/api/" + version : "/apis/" + group + "/" + version;
+    }
+}

@@ -1,0 +1,221 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Builds the objects that the operator creates for a cluster, except its Pods. The cluster's UID owns all of them. */
+public final class OwnedObjects {
+
+    private static final String CLIENT_PORT_NAME = "client";
+    private static final String BUS_PORT_NAME = "bus";
+
+    /** Pods that aren't Ready may always be evicted, because they serve nobody. */
+    private static final String EVICTION_POLICY = "AlwaysAllow";
+
+    private OwnedObjects() {}
+
+    /**
+     * The headless Service, whose DNS name lists the members that are Ready. Members find each other by their addresses.
+     *
+     * @param namesUnready lists all members, for the time in which a primary serves although its kubelet is silent
+     */
+    public static Map<String, Object> service(ClusterDeclaration owner, boolean namesUnready) {
+        Map<String, Object> spec = Map.of(
+                "type",
+                "ClusterIP",
+                "clusterIP",
+                "None",
+                "publishNotReadyAddresses",
+                namesUnready,
+                "selector",
+                Markers.selector(owner.key()),
+                "ports",
+                List.of(port(CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT), port(BUS_PORT_NAME, ServerConfig.BUS_PORT)));
+        return object(ResourceKind.SERVICE, owner, Names.service(owner.key()), Map.of("spec", spec));
+    }
+
+    /** True if {@code service} has everything that {@link #service} sets. */
+    static boolean isHeadlessService(KubeObject service) {
+        KubeObject spec = service.at("spec");
+        String name = service.objectName().name();
+        return spec.text("clusterIP").equals(Optional.of("None"))
+                && spec.texts("selector").equals(Markers.selector(keyOf(service)))
+                && name.equals(service.metadata().texts("labels").get(Markers.INSTANCE))
+                && hasPort(spec, CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT)
+                && hasPort(spec, BUS_PORT_NAME, ServerConfig.BUS_PORT);
+    }
+
+    /** The ConfigMap with {@code valkey.conf}. */
+    public static Map<String, Object> serverConfig(ClusterDeclaration owner, String content) {
+        return object(
+                ResourceKind.CONFIG_MAP,
+                owner,
+                Names.serverConfig(owner.key()),
+                Map.of("data", Map.of(Names.CONFIG_KEY, content)));
+    }
+
+    /** The Secret with the internal users' passwords. */
+    public static Map<String, Object> credentials(ClusterDeclaration owner, Credentials credentials) {
+        return object(
+                ResourceKind.SECRET,
+                owner,
+                Names.credentials(owner.key()),
+                // Immutable, because an edit would lock the operator out.
+                Map.of("type", "Opaque", "immutable", true, "data", credentialsData(credentials)));
+    }
+
+    /** The {@code data} of the Secret with the internal users' passwords. */
+    public static Map<String, String> credentialsData(Credentials credentials) {
+        SortedMap<String, String> data = new TreeMap<>();
+        data.put(Names.OPERATOR_PASSWORD_KEY, base64(credentials.operator().reveal()));
+        data.put(
+                Names.REPLICATION_PASSWORD_KEY, base64(credentials.replication().reveal()));
+        if (!credentials.rotation().isEmpty()) {
+            data.put(Names.ROTATION_KEY, base64(credentials.rotation()));
+        }
+        return data;
+    }
+
+    /** The Secret with both sets of passwords while they are rotated. */
+    public static Map<String, Object> rotation(ClusterDeclaration owner, Rotation rotation) {
+        SortedMap<String, String> data = new TreeMap<>(credentialsData(rotation.next()));
+        credentialsData(rotation.previous()).forEach((key, value) -> data.put(Names.PREVIOUS + key, value));
+        return object(
+                ResourceKind.SECRET,
+                owner,
+                Names.rotation(owner.key()),
+                Map.of("type", "Opaque", "immutable", true, "data", data));
+    }
+
+    /**
+     * The Secret with the files that users and peers log in by, which pods mount. It also holds a copy of the internal
+     * users' passwords, which pods don't mount.
+     */
+    public static Map<String, Object> access(
+            ClusterDeclaration owner, AclFile content, Optional<Credentials> credentials) {
+        SortedMap<String, String> data = new TreeMap<>();
+        data.put(Names.USERS_KEY, base64(content.users()));
+        data.put(Names.REPLICATION_KEY, base64(content.replication()));
+        credentials.ifPresent(passwords -> data.putAll(credentialsData(passwords)));
+        return object(ResourceKind.SECRET, owner, Names.access(owner.key()), Map.of("type", "Opaque", "data", data));
+    }
+
+    /**
+     * The PodDisruptionBudget. It sets {@code minAvailable} as a number and not {@code maxUnavailable}. Kubernetes
+     * computes the latter from the owner's scale subresource, and ours counts shards, not pods.
+     */
+    public static Map<String, Object> disruptionBudget(ClusterDeclaration owner, int minAvailable) {
+        Map<String, Object> spec = Map.of(
+                "minAvailable", minAvailable,
+                "unhealthyPodEvictionPolicy", EVICTION_POLICY,
+                "selector", Map.of("matchLabels", Markers.selector(owner.key())));
+        return object(ResourceKind.DISRUPTION_BUDGET, owner, Names.disruptionBudget(owner.key()), Map.of("spec", spec));
+    }
+
+    /**
+     * True if {@code budget} has everything that {@link #disruptionBudget} sets. Its {@code minAvailable} may differ.
+     */
+    static boolean isDisruptionBudget(KubeObject budget) {
+        KubeObject spec = budget.at("spec");
+        return spec.text("unhealthyPodEvictionPolicy").equals(Optional.of(EVICTION_POLICY))
+                && spec.at("selector").texts("matchLabels").equals(Markers.selector(keyOf(budget)));
+    }
+
+    /** The ValkeyNode of a member. */
+    public static Map<String, Object> node(ClusterDeclaration owner, CreateMember member) {
+        Map<String, Object> spec =
+                ResourceEncoder.nodeSpec(owner.key().name(), member.shard(), member.ordinal(), member.replaces());
+        // Scripts that were written for v0.6 read these two.
+        spec.put("image", member.spec().server().image());
+        spec.put("shardIndex", member.shard().index());
+        Map<String, Object> node =
+                object(ResourceKind.NODE, owner, Names.member(owner.key(), member.name()), Map.of("spec", spec));
+        withLabels(node, Markers.labels(owner.key(), member.shard()));
+        return node;
+    }
+
+    /** An object owned by {@code owner}, with the common labels and {@code content} beside its metadata. */
+    public static Map<String, Object> object(
+            ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, Object> content) {
+        SortedMap<String, Object> metadata = new TreeMap<>();
+        metadata.put("name", name.name());
+        metadata.put("namespace", name.namespace());
+        metadata.put("labels", Markers.labels(owner.key()));
+        metadata.put("ownerReferences", List.of(ownerReference(owner)));
+        SortedMap<String, Object> object = new TreeMap<>(content);
+        object.put("apiVersion", kind.apiVersion());
+        object.put("kind", kind.kind());
+        object.put("metadata", metadata);
+        return object;
+    }
+
+    /** Replaces the labels that {@link #object} set. */
+    static Map<String, Object> withLabels(Map<String, Object> object, SortedMap<String, String> labels) {
+        metadata(object).put("labels", labels);
+        return object;
+    }
+
+    /** The metadata of an object from {@link #object}. It can be changed. */
+    @SuppressWarnings("unchecked")
+    public // made above
+    static Map<String, Object> metadata(Map<String, Object> object) {
+        return (Map<String, Object>) object.getOrDefault("metadata", Map.of());
+    }
+
+    public static Map<String, Object> ownerReference(ClusterDeclaration owner) {
+        return ownerReference(ValkeyKind.CLUSTER, owner.key().name(), owner.uid());
+    }
+
+    public static Map<String, Object> ownerReference(ValkeyKind kind, String name, String uid) {
+        return Map.of(
+                "apiVersion",
+                ValkeyKind.API_VERSION,
+                "kind",
+                kind.kind(),
+                "name",
+                name,
+                "uid",
+                uid,
+                "controller",
+                true,
+                "blockOwnerDeletion",
+                true);
+    }
+
+    private static ClusterKey keyOf(KubeObject object) {
+        return new ClusterKey(
+                object.objectName().namespace(), object.objectName().name());
+    }
+
+    private static Map<String, Object> port(String name, int number) {
+        return Map.of("name", name, "port", number, "targetPort", number, "protocol", "TCP");
+    }
+
+    private static boolean hasPort(KubeObject spec, String name, int number) {
+        return spec.objects("ports").stream()
+                .anyMatch(port -> port.text("name").equals(Optional.of(name))
+                        && port.number("port").equals(Optional.of((long) number)));
+    }
+
+    public static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

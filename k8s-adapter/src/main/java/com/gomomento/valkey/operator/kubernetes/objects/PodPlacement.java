@@ -1,0 +1,169 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.model.AffinityTerm;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Tells the scheduler where a member may run, and where it should. */
+final class PodPlacement {
+
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final String HOST = "kubernetes.io/hostname";
+    private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+    private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+
+    /** A copy of the same data counts as much against a machine as twenty other members of the cluster. */
+    private static final int SHARD_WEIGHT = 100;
+
+    private static final int CLUSTER_WEIGHT = 5;
+
+    /** A new replica on a machine without primaries can take one over later. Elsewhere it would have to be copied once more. */
+    private static final int PRIMARY_WEIGHT = 10;
+
+    private PodPlacement() {}
+
+    /** Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on machines without a zone label. */
+    static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
+        Placement placement = member.spec().placement();
+        SortedMap<String, String> primaries = Markers.selector(key);
+        primaries.put(Markers.ROLE, "primary");
+        Map<String, Map<String, Object>> affinity = new TreeMap<>();
+        for (AffinityTerm.Kind kind : AffinityTerm.Kind.values()) {
+            List<Map<String, Object>> required = new ArrayList<>();
+            List<Map<String, Object>> preferred = new ArrayList<>();
+            placement.affinity().stream()
+                    .filter(term -> term.kind() == kind)
+                    .forEach(term ->
+                            (term.weight() == AffinityTerm.REQUIRED ? required : preferred).add(term(term, member)));
+            if (kind == AffinityTerm.Kind.POD_ANTI) {
+                preferred.add(apart(SHARD_WEIGHT, counted(Markers.labels(key, member.shard()), member)));
+                preferred.add(apart(PRIMARY_WEIGHT, counted(primaries, member)));
+                preferred.add(apart(CLUSTER_WEIGHT, counted(Markers.selector(key), member)));
+            }
+            Map<String, Object> terms = new TreeMap<>(Map.of(REQUIRED, required, PREFERRED, preferred));
+            if (kind == AffinityTerm.Kind.NODE) {
+                terms.put(
+                        REQUIRED,
+                        Map.of(
+                                "nodeSelectorTerms",
+                                required.isEmpty() ? List.of(machines(List.of(), member)) : required));
+            }
+            terms.values().removeIf(List.of()::equals);
+            affinity.put(kind.field(), terms);
+        }
+        affinity.values().removeIf(Map::isEmpty);
+        return Map.copyOf(affinity);
+    }
+
+    private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
+        List<Map<String, Object>> expressions = term.requirements().stream()
+                .map(wanted -> Map.<String, Object>of(
+                        "key", wanted.key(), "operator", wanted.operator(), "values", wanted.values()))
+                .toList();
+        Map<String, Object> selector = Map.of("matchExpressions", expressions);
+        boolean required = term.weight() == AffinityTerm.REQUIRED;
+        if (term.kind() == AffinityTerm.Kind.NODE) {
+            return required ? machines(expressions, member) : Map.of("weight", term.weight(), "preference", selector);
+        }
+        Map<String, Object> pods = Map.of("topologyKey", term.topologyKey(), "labelSelector", selector);
+        return required ? pods : Map.of("weight", term.weight(), "podAffinityTerm", pods);
+    }
+
+    /** A machine has to meet only one required term, so each of the user's gets the operator's requirements, too. */
+    private static Map<String, Object> machines(List<Map<String, Object>> ofUser, CreateMember member) {
+        SortedMap<String, Object> term = new TreeMap<>();
+        List<String> zones = member.spec().placement().zones();
+        List<Map<String, Object>> labels = new ArrayList<>(ofUser);
+        if (!zones.isEmpty()) {
+            labels.add(Map.of("key", ZONE, "operator", "In", "values", zones));
+        }
+        labels.add(Map.of("key", "kubernetes.io/os", "operator", "In", "values", List.of("linux")));
+        term.put("matchExpressions", labels);
+        if (!member.avoids().isEmpty()) {
+            // Kubernetes allows one value in each requirement on a field.
+            term.put(
+                    "matchFields",
+                    member.avoids().stream()
+                            .map(machine ->
+                                    Map.of("key", "metadata.name", "operator", "NotIn", "values", List.of(machine)))
+                            .toList());
+        }
+        return term;
+    }
+
+    private static Map<String, Object> apart(int weight, Map<String, Object> selector) {
+        return Map.of("weight", weight, "podAffinityTerm", Map.of("topologyKey", HOST, "labelSelector", selector));
+    }
+
+    /** The zones that a pod's spec requires, read back from its node affinity. */
+    static List<String> zones(KubeObject spec) {
+        KubeObject affinity = spec.at("affinity", "nodeAffinity", REQUIRED);
+        return affinity.objects("nodeSelectorTerms").stream()
+                .flatMap(term -> term.objects("matchExpressions").stream())
+                .filter(expression -> expression.text("key").equals(Optional.of(ZONE)))
+                .flatMap(expression -> expression.words("values").stream())
+                .toList();
+    }
+
+    /**
+     * Spreads a shard's members over zones, as strictly as the spec says, and over machines where possible.
+     *
+     * <p>If the spec requires different zones for each shard, the whole cluster is also spread evenly where possible.
+     * Otherwise all primaries could end up in one zone.
+     *
+     * <p>The member being replaced is not counted. It still runs while its replacement is scheduled, so the replacement
+     * may use its zone.
+     */
+    static List<Map<String, Object>> spread(ClusterKey key, CreateMember member) {
+        Map<String, Object> cluster = counted(Markers.selector(key), member);
+        SortedMap<String, String> labels = Markers.selector(key);
+        labels.put(Markers.SHARD, Integer.toString(member.shard().index()));
+        Map<String, Object> shard = counted(labels, member);
+        List<Map<String, Object>> constraints = new ArrayList<>();
+        switch (member.spec().placement().zoneSpread()) {
+            case BEST_EFFORT -> constraints.add(constraint(ZONE, "ScheduleAnyway", shard));
+            case REQUIRED -> {
+                constraints.add(constraint(ZONE, "DoNotSchedule", shard));
+                constraints.add(constraint(ZONE, "ScheduleAnyway", cluster));
+            }
+        }
+        constraints.add(constraint(HOST, "ScheduleAnyway", shard));
+        return constraints;
+    }
+
+    /** Selects the pods with these labels, except the member that {@code member} replaces. */
+    private static Map<String, Object> counted(SortedMap<String, String> labels, CreateMember member) {
+        SortedMap<String, Object> selector = new TreeMap<>();
+        selector.put("matchLabels", labels);
+        member.replaces()
+                .ifPresent(name -> selector.put(
+                        "matchExpressions",
+                        List.of(Map.of("key", Markers.NODE, "operator", "NotIn", "values", List.of(name.value())))));
+        return selector;
+    }
+
+    private static Map<String, Object> constraint(
+            String topology, String whenUnsatisfiable, Map<String, Object> selector) {
+        return Map.of(
+                "maxSkew",
+                1,
+                "topologyKey",
+                topology,
+                "whenUnsatisfiable",
+                whenUnsatisfiable,
+                // Ignore zones whose machines are all tainted, because no member can run there.
+                "nodeTaintsPolicy",
+                "Honor",
+                "labelSelector",
+                selector);
+    }
+}

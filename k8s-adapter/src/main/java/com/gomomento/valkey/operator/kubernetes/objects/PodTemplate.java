@@ -1,0 +1,281 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodOptions;
+import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.model.Toleration;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Builds the Pod of one member.
+ *
+ * <p>{@link ServerConfig#template} is the fingerprint of everything that comes from the user's spec. The rest is set by
+ * the operator; a change of it reaches a pod only when the pod is next replaced.
+ *
+ * <p>The pod passes PodSecurity {@code restricted}. Its arguments and environment contain no credentials (invariant
+ * S19): the server reads them from mounted files.
+ */
+public final class PodTemplate {
+
+    /** The name of the server's container. */
+    public static final String CONTAINER = "valkey";
+
+    /** The fields of a pod that name a user or a group. */
+    public static final List<String> IDS = List.of("runAsUser", "runAsGroup", "fsGroup");
+
+    /** User and group of the server in the official images. */
+    private static final int VALKEY_ID = 999;
+
+    /**
+     * On SIGTERM a primary pauses its clients for up to 10 s, the server's {@code shutdown-timeout}, until its replicas
+     * have caught up. The pod then has another 20 s to stop by itself.
+     */
+    private static final int GRACE_SECONDS = 30;
+
+    /**
+     * Allows machines that are tainted for ARM64. v0.6 set this too, and its users have no other way to reach such
+     * machines.
+     */
+    static final Toleration ARM64 = new Toleration(
+            Optional.of("kubernetes.io/arch"),
+            Optional.of("Equal"),
+            Optional.of("arm64"),
+            Optional.of("NoSchedule"),
+            OptionalLong.empty());
+
+    static final Map<String, Object> TLS_MOUNT = Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true);
+
+    private static final String ISTIO = "sidecar.istio.io/inject";
+    private static final int READABLE_BY_GROUP = 0440;
+
+    private PodTemplate() {}
+
+    static Map<String, Object> pod(ClusterDeclaration owner, CreateMember member) {
+        return pod(owner, member, true, true);
+    }
+
+    /**
+     * Returns the pod.
+     *
+     * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
+     * @param exporterLogsIn whether the Secret with the exporter's password file exists
+     */
+    public static Map<String, Object> pod(
+            ClusterDeclaration owner, CreateMember member, boolean fixedIds, boolean exporterLogsIn) {
+        ClusterKey key = owner.key();
+        PodOptions options = owner.podOptions();
+        Map<String, Object> spec = spec(key, member);
+        spec.put("containers", List.of(container(member, options)));
+        member.spec()
+                .server()
+                .exporter()
+                .ifPresent(exporter -> ExporterContainer.addTo(spec, member.spec(), exporter, exporterLogsIn));
+        spec.put("securityContext", podSecurity(fixedIds));
+        options.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
+        if (!options.imagePullSecrets().isEmpty()) {
+            spec.put(
+                    "imagePullSecrets",
+                    options.imagePullSecrets().stream()
+                            .map(name -> Map.of("name", name))
+                            .toList());
+        }
+        SortedMap<String, String> labels = new TreeMap<>(options.labels());
+        labels.putAll(member.labels());
+        // The operator is outside of any mesh, and could not reach members in a strict one. Users may opt in.
+        SortedMap<String, String> annotations = member.annotations();
+        annotations.putIfAbsent("linkerd.io/inject", "disabled");
+        if (!annotations.containsKey(ISTIO)) {
+            labels.putIfAbsent(ISTIO, "false");
+        }
+        Map<String, Object> pod =
+                OwnedObjects.object(ResourceKind.POD, owner, Names.member(key, member.name()), Map.of("spec", spec));
+        OwnedObjects.withLabels(pod, labels);
+        OwnedObjects.metadata(pod).put("annotations", annotations);
+        return pod;
+    }
+
+    private static Map<String, Object> spec(ClusterKey key, CreateMember member) {
+        Placement placement = member.spec().placement();
+        SortedMap<String, Object> spec = new TreeMap<>();
+        spec.put("restartPolicy", "Never");
+        // With both fields set, the pod gets its own DNS name.
+        spec.put("hostname", member.name().value());
+        spec.put("subdomain", key.name());
+        spec.put("terminationGracePeriodSeconds", GRACE_SECONDS);
+        // As process 1, a server would ignore a SIGTERM that comes before it has set up its handler.
+        spec.put("shareProcessNamespace", true);
+        spec.put("automountServiceAccountToken", false);
+        spec.put("enableServiceLinks", false);
+
+        spec.put("volumes", withTls(member, volumes(key), secretVolume("tls", Names.certificates(key))));
+        spec.put("topologySpreadConstraints", PodPlacement.spread(key, member));
+        spec.put("affinity", PodPlacement.affinity(key, member));
+        if (!placement.nodeSelector().isEmpty()) {
+            spec.put("nodeSelector", placement.nodeSelector());
+        }
+        spec.put(
+                "tolerations",
+                Stream.concat(placement.tolerations().stream(), Stream.of(ARM64))
+                        .map(PodTemplate::toleration)
+                        .toList());
+        return spec;
+    }
+
+    private static Map<String, Object> container(CreateMember member, PodOptions options) {
+        SortedMap<String, Object> container = new TreeMap<>();
+        container.put("name", CONTAINER);
+        container.put("image", member.spec().server().image());
+        container.put("imagePullPolicy", "IfNotPresent");
+        container.put("command", List.of("valkey-server"));
+        container.put("args", args(member));
+        container.put(
+                "env",
+                List.of(Map.of(
+                        "name", "POD_IP", "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "status.podIP")))));
+        container.put(
+                "ports",
+                List.of(
+                        Map.of("name", "client", "containerPort", ServerConfig.CLIENT_PORT),
+                        Map.of("name", "bus", "containerPort", ServerConfig.BUS_PORT),
+                        // NetworkPolicies that were written for v0.6 use these names.
+                        Map.of("name", "valkey", "containerPort", ServerConfig.CLIENT_PORT),
+                        Map.of("name", "valkey-bus", "containerPort", ServerConfig.BUS_PORT)));
+        Resources resources = member.spec().server().resources();
+        container.put("resources", resources(resources.cpu(), resources.memory()));
+        // A server with TLS logs a warning for each client that leaves without a handshake, but not on its bus.
+        int probed = member.spec().endpoint().tls().isPresent() ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT;
+        container.put("readinessProbe", Map.of("tcpSocket", Map.of("port", probed), "periodSeconds", 1));
+        options.livenessFailures()
+                .ifPresent(failures -> container.put(
+                        "livenessProbe",
+                        Map.of(
+                                "tcpSocket",
+                                Map.of("port", probed),
+                                "periodSeconds",
+                                10,
+                                "failureThreshold",
+                                failures)));
+        // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
+        container.put("terminationMessagePolicy", "FallbackToLogsOnError");
+        container.put("securityContext", containerSecurity());
+        container.put(
+                "volumeMounts",
+                withTls(
+                        member,
+                        List.of(
+                                Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
+                                Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
+                                Map.of(
+                                        "name",
+                                        "directives",
+                                        "mountPath",
+                                        ServerConfig.DIRECTIVES_DIR,
+                                        "readOnly",
+                                        true),
+                                Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true)),
+                        TLS_MOUNT));
+        return container;
+    }
+
+    private static List<Map<String, Object>> withTls(
+            CreateMember member, List<Map<String, Object>> always, Map<String, Object> ofTls) {
+        return Stream.concat(always.stream(), member.spec().endpoint().tls().map(_ -> ofTls).stream())
+                .toList();
+    }
+
+    /**
+     * The arguments that differ for each pod and so can't be in the shared config file. Kubelet fills in the address.
+     */
+    private static List<String> args(CreateMember member) {
+        List<String> args = new ArrayList<>(List.of(
+                ServerConfig.CONFIG_DIR + "/" + Names.CONFIG_KEY,
+                "--cluster-announce-ip",
+                "$(POD_IP)",
+                "--cluster-announce-hostname",
+                member.name().value() + "." + member.spec().endpointHost()));
+        args.addAll(ServerConfig.arguments(member.spec()));
+        return args;
+    }
+
+    /** Sets requests equal to limits, so that a member can rely on all the resources it may use. */
+    public static Map<String, Object> resources(String cpu, String memory) {
+        Map<String, String> amounts = new TreeMap<>(Map.of("cpu", cpu, "memory", memory));
+        amounts.values().removeIf(Resources.NONE::equals);
+        return Map.of("requests", amounts, "limits", amounts);
+    }
+
+    private static Map<String, Object> podSecurity(boolean fixedIds) {
+        Map<String, Object> security =
+                new TreeMap<>(Map.of("runAsNonRoot", true, "seccompProfile", Map.of("type", "RuntimeDefault")));
+        if (fixedIds) {
+            IDS.forEach(field -> security.put(field, VALKEY_ID));
+        }
+        return security;
+    }
+
+    static Map<String, Object> containerSecurity() {
+        return Map.of(
+                "allowPrivilegeEscalation", false,
+                "readOnlyRootFilesystem", true,
+                "capabilities", Map.of("drop", List.of("ALL")));
+    }
+
+    private static List<Map<String, Object>> volumes(ClusterKey key) {
+        return List.of(
+                Map.of("name", "data", "emptyDir", Map.of()),
+                Map.of(
+                        "name",
+                        "config",
+                        "configMap",
+                        Map.of("name", Names.serverConfig(key).name(), "defaultMode", READABLE_BY_GROUP)),
+                Map.of("name", "directives", "downwardAPI", directives()),
+                Map.of("name", "access", "secret", access(key)));
+    }
+
+    static Map<String, Object> secretVolume(String name, ObjectName secret) {
+        return Map.of("name", name, "secret", Map.of("secretName", secret.name(), "defaultMode", READABLE_BY_GROUP));
+    }
+
+    /** Mounts only the two files. The server doesn't need the passwords that are in the same Secret. */
+    private static Map<String, Object> access(ClusterKey key) {
+        List<Map<String, String>> files = Stream.of(Names.USERS_KEY, Names.REPLICATION_KEY)
+                .map(file -> Map.of("key", file, "path", file))
+                .toList();
+        return Map.of("secretName", Names.access(key).name(), "defaultMode", READABLE_BY_GROUP, "items", files);
+    }
+
+    /** Shows the pod's annotation with the directives to the server as a file. Kubelet keeps the file up to date. */
+    private static Map<String, Object> directives() {
+        Map<String, String> annotation = Map.of("fieldPath", "metadata.annotations['" + Markers.DIRECTIVES + "']");
+        return Map.of(
+                "defaultMode",
+                READABLE_BY_GROUP,
+                "items",
+                List.of(Map.of("path", ServerConfig.DIRECTIVES_FILE, "fieldRef", annotation)));
+    }
+
+    private static Map<String, Object> toleration(Toleration toleration) {
+        SortedMap<String, Object> fields = new TreeMap<>();
+        toleration.key().ifPresent(value -> fields.put("key", value));
+        toleration.operator().ifPresent(value -> fields.put("operator", value));
+        toleration.value().ifPresent(value -> fields.put("value", value));
+        toleration.effect().ifPresent(value -> fields.put("effect", value));
+        toleration.tolerationSeconds().ifPresent(value -> fields.put("tolerationSeconds", value));
+        return fields;
+    }
+}

@@ -1,0 +1,160 @@
+package com.gomomento.valkey.operator.kubernetes.watch;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.kubernetes.WakeListener;
+import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
+import com.gomomento.valkey.operator.kubernetes.cache.KindWatch;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.Intake;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.http.Weight;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Some keys of one Secret of a user, kept within the budget of its namespace. */
+final class NamedSecret implements AutoCloseable {
+
+    /** What this object and its cache take. */
+    private static final int EMPTY = 2 << 10;
+
+    /** Clusters that name the same keys of a Secret share it. */
+    record Key(ObjectName name, Set<String> keys) {}
+
+    private final Key key;
+    private final Budgets budgets;
+    private final WakeListener listener;
+    private final KindCache<Decoded<Catalog.Secret>> cache;
+    private final Set<ClusterKey> users = ConcurrentHashMap.newKeySet();
+    private Optional<Budgets.Charge> charge = Optional.empty();
+    private boolean closed;
+    private volatile Optional<Thread> watch = Optional.empty();
+    private volatile boolean known;
+    private volatile boolean crowdedOut;
+
+    NamedSecret(Key key, Budgets budgets, WakeListener listener) {
+        this.key = key;
+        this.budgets = budgets;
+        this.listener = listener;
+        this.cache = new KindCache<>(ResourceKind.SECRET, this::read, key.name(), Intake.ofSecret(key.keys()));
+    }
+
+    /** Takes its place in the budget. Returns a sentence if there is none. */
+    Optional<String> open() {
+        return charge(0);
+    }
+
+    Key key() {
+        return key;
+    }
+
+    Set<ClusterKey> users() {
+        return users;
+    }
+
+    /** True once the API server has said whether the Secret exists. */
+    boolean known() {
+        return known;
+    }
+
+    boolean watched() {
+        return watch.isPresent();
+    }
+
+    /** True without a watch, and while there is no room for the Secret: no event tells when there is. */
+    boolean needsPolls() {
+        return !watched() || crowdedOut;
+    }
+
+    /** Returns the keys, or why they were left out. Empty if there is no such Secret. */
+    Optional<Decoded<Catalog.Secret>> content() {
+        return cache.get(key.name()).map(Cached::value);
+    }
+
+    void watch(ApiServer api, Journal journal, InstantSource clock, Pace pace) {
+        watch = Optional.of(Thread.ofVirtual()
+                .name("kubernetes-watch-" + key.name().name())
+                .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, pace)));
+    }
+
+    /** Reads the Secret from the API server. Returns the reason if it doesn't say how the Secret is. */
+    Optional<String> reread(ApiServer api) {
+        Optional<String> version = cache.get(key.name()).map(Cached::resourceVersion);
+        if (known && !crowdedOut && version.isPresent()) {
+            // This is asked often, and the keys that nobody needs may have a megabyte.
+            Answer answer = api.metadata(ResourceKind.SECRET.path(key.name()), cache.intake());
+            if (!(answer instanceof Answer.Reply reply)) {
+                return Optional.of(answer.words());
+            }
+            if (reply.successful() && version.get().equals(reply.body().resourceVersion())) {
+                return Optional.empty();
+            }
+        }
+        Optional<String> failure = cache.whyUnread(api, key.name());
+        if (failure.isEmpty()) {
+            known = true;
+        }
+        return failure;
+    }
+
+    /** Reads the Secret, and wakes its clusters if it has changed. */
+    void poll(ApiServer api) {
+        Optional<Decoded<Catalog.Secret>> before = content();
+        if (reread(api).isEmpty() && !before.equals(content())) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        String reason = Watches.RELATED_UPDATED + ResourceKind.SECRET.reference(key.name());
+        users.forEach(cluster -> listener.wake(cluster, reason));
+    }
+
+    private Decoded<Catalog.Secret> read(KubeObject secret) {
+        Optional<String> large = secret.leftOut().stream()
+                .filter(path -> path.startsWith("data."))
+                .findFirst();
+        if (large.isPresent()) {
+            charge(0);
+            return new Decoded.Unusable<>(
+                    large.get() + " of Secret " + key.name().name()
+                            + " is too large to be read; allowed is 16 KiB for a password, 64 KiB for a TLS file and 256 KiB for all named keys");
+        }
+        Catalog.Secret data = Readers.wholeSecret(secret);
+        return charge(Weight.of(data))
+                .<Decoded<Catalog.Secret>>map(Decoded.Unusable::new)
+                .orElseGet(() -> new Decoded.Usable<>(data));
+    }
+
+    private synchronized Optional<String> charge(long bytes) {
+        if (closed) {
+            return Optional.empty();
+        }
+        Budgets.Charge next = new Budgets.Charge(
+                new Budgets.Account(key.name().namespace(), Budgets.Purpose.SECRETS, ""),
+                EMPTY + Weight.of(key) + bytes);
+        Optional<String> refusal = budgets.replace(charge, next, Budgets.Rank.NEW);
+        charge = refusal.isEmpty() ? Optional.of(next) : charge;
+        crowdedOut = refusal.isPresent();
+        return refusal;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        watch.ifPresent(Thread::interrupt);
+        charge.ifPresent(budgets::release);
+        charge = Optional.empty();
+    }
+}

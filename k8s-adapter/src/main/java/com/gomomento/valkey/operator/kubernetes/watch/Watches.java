@@ -1,0 +1,227 @@
+package com.gomomento.valkey.operator.kubernetes.watch;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.kubernetes.WakeListener;
+import com.gomomento.valkey.operator.kubernetes.WatchHealth;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
+import com.gomomento.valkey.operator.kubernetes.cache.KindWatch;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
+import com.gomomento.valkey.operator.kubernetes.write.StrayPods;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs one watch for each kind, on virtual threads, and wakes the clusters that a change concerns. No cluster is woken
+ * before all kinds have been listed once. In an incomplete mirror, pods would look lost.
+ */
+public final class Watches implements AutoCloseable {
+
+    private static final String OBJECT_UPDATED = "object updated";
+    static final String RELATED_UPDATED = "related object updated: ";
+
+    /** How often the start asks for a pod that was not listed, before it goes on without that cluster. */
+    private static final int ATTEMPTS_AT_START = 3;
+
+    private final Mirror mirror;
+    private final StrayPods strayPods;
+    private final Journal journal;
+    private final SortedMap<ResourceKind, KindWatch<?>> watches = new TreeMap<>();
+    private final Recount recount;
+    private final List<Thread> threads = new ArrayList<>();
+    private final CountDownLatch ready = new CountDownLatch(1);
+    private volatile WakeListener listener = (_, _) -> {};
+
+    public Watches(ApiServer api, Mirror mirror, OwnedWriter writer, Journal journal, InstantSource clock, Pace pace) {
+        this.mirror = mirror;
+        this.strayPods = new StrayPods(writer, mirror.pods, change -> changed(ResourceKind.POD, change), journal);
+        this.journal = journal;
+        this.recount = new Recount(api, mirror, strayPods, this::wakeNamespace, journal, clock, pace);
+        for (ResourceKind kind : ResourceKind.values()) {
+            watches.put(kind, watch(mirror.of(kind), api, clock, pace));
+        }
+    }
+
+    public void start(WakeListener wakes) {
+        listener = wakes;
+        watches.forEach((kind, watch) -> startThread(kind.kind(), () -> runInOrder(kind, watch)));
+        startThread("all", this::wakeAllOnceSynced);
+    }
+
+    public boolean synced() {
+        return ready.getCount() == 0;
+    }
+
+    public boolean awaitSynced(Duration patience) throws InterruptedException {
+        return ready.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    public List<WatchHealth> health() {
+        return watches.values().stream().<WatchHealth>map(KindWatch::health).toList();
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+        strayPods.close();
+    }
+
+    private <T> KindWatch<T> watch(KindCache<T> cache, ApiServer api, InstantSource clock, Pace pace) {
+        return new KindWatch<>(
+                api,
+                cache,
+                change -> changed(cache.kind(), change),
+                object -> keeps(cache.kind(), object),
+                journal,
+                clock,
+                pace);
+    }
+
+    private boolean keeps(ResourceKind kind, Cached<?> unwatched) {
+        if (kind != ResourceKind.POD) {
+            return false;
+        }
+        strayPods.startChecking(unwatched.name(), unwatched.uid());
+        return true;
+    }
+
+    private void startThread(String name, Runnable work) {
+        threads.add(Thread.ofVirtual().name("kubernetes-watch-" + name).start(work));
+    }
+
+    /**
+     * Lists the pods after the ValkeyNodes. A ValkeyNode may say that its pod was created. If the later list of pods
+     * doesn't contain that pod, it is really gone. What clusters own is listed after them, so that it counts for their budgets.
+     */
+    private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
+        Optional<ResourceKind> first = switch (kind) {
+            case POD -> Optional.of(ResourceKind.NODE);
+            case NODE, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> Optional.of(ResourceKind.CLUSTER);
+            case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
+        };
+        try {
+            if (first.isPresent()) {
+                Objects.requireNonNull(watches.get(first.get())).synced().await();
+            }
+            watch.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void wakeAllOnceSynced() {
+        try {
+            for (Map.Entry<ResourceKind, KindWatch<?>> watch : watches.entrySet()) {
+                awaitList(watch.getKey(), watch.getValue());
+            }
+            recount.findUnlistedPods(mirror.nodes.all(), ATTEMPTS_AT_START);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        ready.countDown();
+        mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+        recount.run();
+    }
+
+    private void wakeNamespace(String namespace) {
+        mirror.clusters.in(namespace).forEach(cluster -> wake(Mirror.key(cluster.name()), OBJECT_UPDATED));
+    }
+
+    /** Does without Nodes if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
+    private static void awaitList(ResourceKind kind, KindWatch<?> watch) throws InterruptedException {
+        while (!watch.synced().await(100, TimeUnit.MILLISECONDS)) {
+            if (kind == ResourceKind.MACHINE && watch.health().trouble().isPresent()) {
+                return;
+            }
+        }
+    }
+
+    private <T> void changed(ResourceKind kind, KindCache.Change<T> change) {
+        change.after().ifPresent(object -> logIfUnreadable(kind, object));
+        if (kind == ResourceKind.MACHINE) {
+            mirror.machinesChanged();
+        }
+        if (!synced()) {
+            return;
+        }
+        ObjectName name = change.after().or(change::before).orElseThrow().name();
+        String related = RELATED_UPDATED + kind.reference(name);
+        switch (kind) {
+            case CLUSTER -> wake(Mirror.key(name), OBJECT_UPDATED);
+            case CONFIG, IMAGE, ROLE -> mirror.usersOf(kind, name.name()).forEach(key -> wake(key, related));
+            case MACHINE -> mirror.tenantsOf(name.name()).forEach(key -> wake(key, related));
+            case OTHER_BUDGET ->
+                mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
+            case NODE, POD, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
+                Optional<Cached.Owner> before = change.before().flatMap(Cached::owner);
+                Optional<Cached.Owner> after = change.after().flatMap(Cached::owner);
+                before.ifPresent(owner -> wake(new ClusterKey(name.namespace(), owner.name()), related));
+                after.filter(owner -> !before.equals(Optional.of(owner)))
+                        .ifPresent(owner -> wake(new ClusterKey(name.namespace(), owner.name()), related));
+            }
+        }
+    }
+
+    private void wake(ClusterKey key, String reason) {
+        try {
+            listener.wake(key, reason);
+        } catch (RuntimeException e) {
+            log(
+                    Journal.Level.ERROR,
+                    "a wake-up was lost",
+                    ResourceKind.CLUSTER,
+                    ObjectName.of(key),
+                    e.getClass().getName());
+        }
+    }
+
+    private <T> void logIfUnreadable(ResourceKind kind, Cached<T> object) {
+        boolean ours = object.owner().isPresent() || kind.labelSelector().isEmpty();
+        // The ValkeyNodes of v0.6 can be read once they are adopted.
+        boolean ofV06 =
+                kind == ResourceKind.NODE && sentence(object.value()).equals(Optional.of(ResourceDecoder.NODE_OF_V06));
+        sentence(object.value())
+                .filter(_ -> ours && !ofV06)
+                .ifPresent(sentence -> log(Journal.Level.WARN, "object can't be read", kind, object.name(), sentence));
+    }
+
+    private static Optional<String> sentence(Object value) {
+        return switch (value) {
+            case Decoded.Unusable<?>(String sentence) -> Optional.of(sentence);
+            case Catalog.Unusable<?>(String sentence) -> Optional.of(sentence);
+            case Readers.ClusterSeen seen
+            when seen.declaration() instanceof Decoded.Unusable<?>(String sentence) -> Optional.of(sentence);
+            case Readers.SecretSeen secret
+            when !secret.missing().isEmpty() -> Optional.of("missing keys: " + String.join(", ", secret.missing()));
+            default -> Optional.empty();
+        };
+    }
+
+    private void log(Journal.Level level, String message, ResourceKind kind, ObjectName name, String error) {
+        LinkedHashMap<String, Object> fields = new LinkedHashMap<>();
+        fields.put("object", kind.reference(name));
+        fields.put("error", error);
+        journal.record(new Journal.Entry(level, Mirror.TARGET, message, fields));
+    }
+}

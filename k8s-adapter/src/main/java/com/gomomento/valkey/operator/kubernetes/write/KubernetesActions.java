@@ -1,0 +1,253 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeletePod;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeleteRecord;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.MarkPod;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatus;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ResizePod;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Carries out one action of a plan. Every action can be repeated at any time: after a crash, or by two operators at
+ * once.
+ */
+public final class KubernetesActions {
+
+    private static final String WHOLE = "";
+
+    private final OwnedWriter writer;
+    private final StatusWriter status;
+    private final Mirror mirror;
+    private final KnownCredentials known;
+
+    public KubernetesActions(OwnedWriter writer, StatusWriter status, Mirror mirror, KnownCredentials known) {
+        this.writer = writer;
+        this.status = status;
+        this.mirror = mirror;
+        this.known = known;
+    }
+
+    public ActionResult run(ClusterDeclaration owner, KubernetesAction action) {
+        return switch (action) {
+            case KubernetesAction.ApplyService _ ->
+                writer.apply(
+                        ResourceKind.SERVICE,
+                        owner,
+                        Names.service(owner.key()),
+                        OwnedObjects.service(
+                                owner,
+                                mirror.clusters
+                                        .get(ObjectName.of(owner.key()))
+                                        .filter(cluster -> cluster.value().servesUnready())
+                                        .isPresent()));
+            case KubernetesAction.ApplyServerConfig(String content) ->
+                writer.apply(
+                        ResourceKind.CONFIG_MAP,
+                        owner,
+                        Names.serverConfig(owner.key()),
+                        OwnedObjects.serverConfig(owner, content));
+            case KubernetesAction.ApplyAclFile(var content) ->
+                writer.apply(
+                        ResourceKind.SECRET,
+                        owner,
+                        Names.access(owner.key()),
+                        OwnedObjects.access(owner, content, credentials(owner)));
+            case KubernetesAction.ApplyDisruptionBudget(int minAvailable) ->
+                writer.apply(
+                        ResourceKind.DISRUPTION_BUDGET,
+                        owner,
+                        Names.disruptionBudget(owner.key()),
+                        OwnedObjects.disruptionBudget(owner, minAvailable));
+            case KubernetesAction.CreateCredentials _ -> createCredentials(owner);
+            case CreateMember member -> createMember(owner, member);
+            case DeletePod pod -> deletePod(owner, pod);
+            case DeleteRecord node -> deleteRecord(owner, node);
+            case MarkPod pod -> markPod(owner, pod);
+            case WriteRecordStatus node -> writeRecordStatus(owner, node);
+            case KubernetesAction.MarkFormed _ -> status.markFormed(owner);
+        };
+    }
+
+    /**
+     * Creates the member's ValkeyNode first and its Pod second. If the ValkeyNode was already there, its
+     * {@code status.podUID} tells whether the pod was ever created.
+     *
+     * <p>A lost pod is never created again, even if an old view asks for it. Its replacement gets a new name.
+     */
+    private ActionResult createMember(ClusterDeclaration owner, CreateMember member) {
+        ObjectName name = Names.member(owner.key(), member.name());
+        switch (writer.create(ResourceKind.NODE, owner, name, OwnedObjects.node(owner, member))) {
+            case Creation.Made _ -> {
+                // Now create the Pod.
+            }
+            case Creation.Existed(KubeObject node)
+            when node.terminating() -> {
+                return OwnedWriter.terminating(ResourceKind.NODE, name);
+            }
+            case Creation.Existed(KubeObject node)
+            when node.at("status").has("podUID") -> {
+                return podOfKnownMember(name, node);
+            }
+            case Creation.Existed _ -> {
+                // An earlier attempt stopped after the ValkeyNode. Go on with the Pod.
+            }
+            case Creation.Failed(ActionResult result) -> {
+                return result;
+            }
+        }
+        return switch (PodCreation.create(writer, owner, member)) {
+            case Creation.Made _ -> new ActionResult.Applied();
+            case Creation.Existed(KubeObject pod)
+            when pod.terminating() -> OwnedWriter.terminating(ResourceKind.POD, name);
+            case Creation.Existed _ -> new ActionResult.AlreadyDone();
+            case Creation.Failed(ActionResult result) -> result;
+        };
+    }
+
+    private ActionResult podOfKnownMember(ObjectName name, KubeObject node) {
+        Answer answer = writer.fetch(ResourceKind.POD, name);
+        if (!(answer instanceof Answer.Reply reply)) {
+            return answer.asResult();
+        }
+        boolean same = reply.successful()
+                && reply.body().uid().equals(node.at("status").text("podUID").orElse(""))
+                && !reply.body().terminating();
+        return same
+                ? new ActionResult.AlreadyDone()
+                : new ActionResult.Rejected(
+                        "member " + name.name() + " has had its pod; a lost pod is replaced under a new name");
+    }
+
+    private Optional<Credentials> credentials(ClusterDeclaration owner) {
+        return Observer.credentialsInUse(mirror, known, owner);
+    }
+
+    /**
+     * Creates the Secret with the internal users' passwords. Running servers only accept the passwords they were
+     * started with, so the old ones are reused: first those this process remembers, then the copy in the
+     * {@code -access} Secret. New passwords are generated only if neither exists.
+     */
+    private ActionResult createCredentials(ClusterDeclaration owner) {
+        Optional<Credentials> remembered = known.of(owner.key(), owner.uid());
+        if (remembered.isPresent()) {
+            return createCredentials(owner, remembered.get());
+        }
+        Answer answer = writer.fetch(ResourceKind.SECRET, Names.access(owner.key()));
+        if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+            return answer.asResult();
+        }
+        Optional<Credentials> copy = Optional.of(mirror.secrets.read(reply.body()))
+                .filter(secret -> secret.ownedBy(owner.uid()))
+                .flatMap(secret -> secret.value().credentials());
+        return createCredentials(owner, copy.orElseGet(() -> SecretWriter.randomCredentials(owner)));
+    }
+
+    /** Creates the Secret, or adds only the keys it lacks. Passwords in it stay, because running servers use them. */
+    private ActionResult createCredentials(ClusterDeclaration owner, Credentials credentials) {
+        ObjectName name = Names.credentials(owner.key());
+        return switch (writer.create(ResourceKind.SECRET, owner, name, OwnedObjects.credentials(owner, credentials))) {
+            case Creation.Made _ -> new ActionResult.Applied();
+            case Creation.Existed(KubeObject secret) -> completeCredentials(owner, secret, credentials);
+            case Creation.Failed(ActionResult result) -> result;
+        };
+    }
+
+    private ActionResult completeCredentials(ClusterDeclaration owner, KubeObject secret, Credentials credentials) {
+        SortedMap<String, String> missing = new TreeMap<>(OwnedObjects.credentialsData(credentials));
+        KubeObject data = secret.at("data");
+        missing.keySet().removeIf(key -> data.text(key).isPresent());
+        SortedMap<String, String> labels = Markers.labels(owner.key());
+        if (missing.isEmpty() && secret.metadata().has(Map.of("labels", labels))) {
+            return new ActionResult.AlreadyDone();
+        }
+        SortedMap<String, Object> guard = guard(secret.uid());
+        guard.put("resourceVersion", secret.resourceVersion());
+        guard.put("labels", labels);
+        return writer.merge(ResourceKind.SECRET, Names.credentials(owner.key()), WHOLE, guard, Map.of("data", missing));
+    }
+
+    private ActionResult deletePod(ClusterDeclaration owner, DeletePod pod) {
+        ObjectName name = Names.member(owner.key(), pod.name());
+        if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
+            return OwnedWriter.foreign(ResourceKind.POD, name);
+        }
+        return writer.deleteUnchanged(
+                ResourceKind.POD, name, pod.uid(), pod.version(), Map.of("gracePeriodSeconds", pod.graceSeconds()));
+    }
+
+    private ActionResult deleteRecord(ClusterDeclaration owner, DeleteRecord node) {
+        ObjectName name = Names.member(owner.key(), node.name());
+        return writer.belongsToAnother(ResourceKind.NODE, name, node.uid(), owner)
+                ? OwnedWriter.foreign(ResourceKind.NODE, name)
+                : writer.delete(ResourceKind.NODE, name, node.uid(), Map.of());
+    }
+
+    /**
+     * Uses a merge patch. Server-side apply would remove every label and annotation that an earlier apply set and this
+     * one doesn't name.
+     */
+    private ActionResult markPod(ClusterDeclaration owner, MarkPod pod) {
+        ObjectName name = Names.member(owner.key(), pod.name());
+        if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
+            return OwnedWriter.foreign(ResourceKind.POD, name);
+        }
+        SortedMap<String, Object> metadata = guard(pod.uid());
+        if (!pod.labels().isEmpty()) {
+            metadata.put("labels", pod.labels());
+        }
+        if (!pod.annotations().isEmpty()) {
+            metadata.put("annotations", pod.annotations());
+        }
+        return writer.merge(ResourceKind.POD, name, WHOLE, metadata, Map.of());
+    }
+
+    /** Sets requests and limits alike, as {@link PodTemplate} does. Otherwise Kubernetes refuses the change. */
+    public ActionResult resize(ClusterDeclaration owner, ResizePod pod) {
+        ObjectName name = Names.member(owner.key(), pod.name());
+        return writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)
+                ? OwnedWriter.foreign(ResourceKind.POD, name)
+                : writer.resize(
+                        name,
+                        pod.version(),
+                        Map.of(
+                                "name",
+                                PodTemplate.CONTAINER,
+                                "resources",
+                                PodTemplate.resources(pod.cpu(), pod.memory())));
+    }
+
+    private ActionResult writeRecordStatus(ClusterDeclaration owner, WriteRecordStatus node) {
+        ObjectName name = Names.member(owner.key(), node.name());
+        return writer.belongsToAnother(ResourceKind.NODE, name, node.uid(), owner)
+                ? OwnedWriter.foreign(ResourceKind.NODE, name)
+                : status.writeRecord(name, node);
+    }
+
+    /**
+     * Metadata that makes a write reach only the object with this UID: the API server refuses to change a UID. The
+     * status of a custom resource is an exception, see {@link StatusWriter}.
+     */
+    private static SortedMap<String, Object> guard(String uid) {
+        return new TreeMap<>(Map.of("uid", uid));
+    }
+}

@@ -1,0 +1,107 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.load.Scale;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Utilization;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.LoadPort;
+import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.http.Turns;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
+import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
+import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Keeps utilization and the autoscaled size in statuses. */
+public final class KubernetesLoadPort implements LoadPort {
+
+    /** A manager of its own lets audit logs tell samples from changes. */
+    private static final String SAMPLE = "/status?fieldManager=" + Markers.OPERATOR + "-utilization";
+
+    /** Samples of all clusters together leave most of {@link ApiServer}'s parallel calls to repairs. */
+    private final Turns turns = new Turns(4, 3);
+
+    private final ApiServer api;
+    private final Mirror mirror;
+    private final Observer observer;
+    private final EventWriter events;
+
+    public KubernetesLoadPort(ApiServer api, Mirror mirror, Observer observer, EventWriter events) {
+        this.api = api;
+        this.mirror = mirror;
+        this.observer = observer;
+        this.events = events;
+    }
+
+    @Override
+    public Optional<Cluster> observe(ClusterKey key) {
+        // The version is read first. If the rest is newer, a write with that version fails.
+        Optional<Cached<Readers.ClusterSeen>> seen = mirror.clusters
+                .get(ObjectName.of(key))
+                .filter(cluster -> cluster.value().declaration() instanceof Decoded.Usable);
+        if (seen.isEmpty() || !(observer.observe(key) instanceof KubernetesPort.Present present)) {
+            return Optional.empty();
+        }
+        ShardFields fields = ShardFields.of(seen.get().value().resource());
+        return Optional.of(new Cluster(
+                present, seen.get().resourceVersion(), fields.shards(), fields.autoscaling(), fields.scale()));
+    }
+
+    @Override
+    public ActionResult publish(ClusterKey key, NodeName node, Utilization utilization) {
+        try {
+            Answer answer = turns.take(
+                            key.namespace(),
+                            LoadLoop.EVERY,
+                            () -> api.merge(
+                                    ResourceKind.NODE.path(Names.member(key, node)) + SAMPLE,
+                                    Map.of("status", ResourceEncoder.utilization(utilization))))
+                    .orElseGet(() ->
+                            new Answer.NotSent("not sent, because other samples are still waiting for the API server"));
+            return answer instanceof Answer.Reply reply && reply.notFound()
+                    ? new ActionResult.AlreadyDone()
+                    : answer.asResult();
+        } catch (InterruptedException e) {
+            // The cluster is gone, or the operator stops.
+            Thread.currentThread().interrupt();
+            return new ActionResult.AlreadyDone();
+        }
+    }
+
+    @Override
+    public ActionResult scale(Cluster observed, Optional<Scale> scale) {
+        ObjectName name = ObjectName.of(observed.present().declaration().key());
+        Map<String, Object> status = Map.of("status", ResourceEncoder.scale(scale));
+        Map<String, Object> body = new TreeMap<>(status);
+        body.put("metadata", Map.of("resourceVersion", observed.version()));
+        // The answer is not put into the mirror. So the watch reports the change, which wakes the cluster.
+        Answer answer = api.merge(ResourceKind.CLUSTER.path(name) + "/status" + OwnedWriter.MANAGER, body);
+        return switch (answer) {
+            case Answer.Reply reply when reply.conflict() || reply.notFound() -> new ActionResult.AlreadyDone();
+            case Answer.Reply reply
+            when reply.successful() && !reply.body().has(status) -> new ActionResult.Rejected(OwnedWriter.OLD_CRDS);
+            default -> answer.asResult();
+        };
+    }
+
+    @Override
+    public void announce(ClusterDeclaration owner, ClusterEvent event) {
+        events.announce(owner, event);
+    }
+}

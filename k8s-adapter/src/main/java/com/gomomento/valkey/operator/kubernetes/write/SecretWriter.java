@@ -1,0 +1,141 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.access.MountedCertificates;
+import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.access.SecretWrite;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Writes the Secrets for the rotation of passwords and for TLS. */
+public final class SecretWriter {
+    private static final int PASSWORD_BYTES = 32;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private final OwnedWriter writer;
+    private final Mirror mirror;
+
+    public SecretWriter(OwnedWriter writer, Mirror mirror) {
+        this.writer = writer;
+        this.mirror = mirror;
+    }
+
+    static Credentials randomCredentials(ClusterDeclaration owner) {
+        return new Credentials(password(), password(), owner.rotation());
+    }
+
+    private static SecretText password() {
+        byte[] bytes = new byte[PASSWORD_BYTES];
+        RANDOM.nextBytes(bytes);
+        return SecretText.of(HexFormat.of().formatHex(bytes));
+    }
+
+    public ActionResult write(ClusterDeclaration owner, SecretWrite write) {
+        ObjectName rotation = Names.rotation(owner.key());
+        return switch (write) {
+            case SecretWrite.BeginRotation(Credentials previous) ->
+                create(
+                        owner,
+                        rotation,
+                        OwnedObjects.rotation(owner, new Rotation(previous, randomCredentials(owner))),
+                        _ -> new ActionResult.AlreadyDone());
+            case SecretWrite.SwitchCredentials(Credentials next) -> switchTo(owner, next);
+            case SecretWrite.EndRotation _ -> delete(owner, rotation);
+            case SecretWrite.MountCertificates(MountedCertificates content) -> mount(owner, content);
+        };
+    }
+
+    /** The Secret is immutable. If the operator ends between the two writes, it comes back with the old passwords, which still work. */
+    private ActionResult switchTo(ClusterDeclaration owner, Credentials next) {
+        if (Observer.credentials(mirror, owner).equals(Optional.of(next))) {
+            return new ActionResult.AlreadyDone();
+        }
+        ObjectName name = Names.credentials(owner.key());
+        ActionResult deleted = delete(owner, name);
+        return deleted instanceof ActionResult.Applied
+                ? create(
+                        owner,
+                        name,
+                        OwnedObjects.credentials(owner, next),
+                        there -> there.terminating()
+                                ? OwnedWriter.terminating(ResourceKind.SECRET, name)
+                                : new ActionResult.AlreadyDone())
+                : deleted;
+    }
+
+    /** Replaces all keys, and only those of the version that was decided on: the steps to a new CA must keep their order. */
+    private ActionResult mount(ClusterDeclaration owner, MountedCertificates content) {
+        ObjectName name = Names.certificates(owner.key());
+        Optional<String> version = mirror.secrets.get(name).map(Cached::resourceVersion);
+        Map<String, Object> data = new HashMap<>();
+        content.data().forEach((key, text) -> data.put(key, OwnedObjects.base64(text)));
+        return create(
+                owner,
+                name,
+                OwnedObjects.object(ResourceKind.SECRET, owner, name, Map.of("type", "Opaque", "data", data)),
+                there -> {
+                    if (!version.equals(Optional.of(there.resourceVersion()))) {
+                        return new ActionResult.AlreadyDone();
+                    }
+                    // A null removes the key.
+                    there.texts("data").keySet().forEach(key -> data.putIfAbsent(key, null));
+                    return writer.merge(
+                            ResourceKind.SECRET,
+                            name,
+                            "",
+                            new TreeMap<>(Map.of(
+                                    "uid",
+                                    there.uid(),
+                                    "resourceVersion",
+                                    there.resourceVersion(),
+                                    "labels",
+                                    Markers.labels(owner.key()))),
+                            Map.of("data", data));
+                });
+    }
+
+    private ActionResult create(
+            ClusterDeclaration owner,
+            ObjectName name,
+            Map<String, Object> secret,
+            Function<KubeObject, ActionResult> ifThere) {
+        // A full quota refuses a creation even if the Secret is there.
+        if (mirror.secrets.get(name).isPresent()
+                && writer.fetch(ResourceKind.SECRET, name) instanceof Answer.Reply reply
+                && mirror.secrets.read(reply.body()).ownedBy(owner.uid())) {
+            return ifThere.apply(reply.body());
+        }
+        return switch (writer.create(ResourceKind.SECRET, owner, name, secret)) {
+            case Creation.Made _ -> new ActionResult.Applied();
+            case Creation.Existed(KubeObject there) -> ifThere.apply(there);
+            case Creation.Failed(ActionResult result) -> result;
+        };
+    }
+
+    private ActionResult delete(ClusterDeclaration owner, ObjectName name) {
+        return mirror.secrets
+                .get(name)
+                .filter(secret -> secret.ownedBy(owner.uid()))
+                .map(secret -> writer.delete(ResourceKind.SECRET, name, secret.uid(), Map.of()))
+                .orElseGet(ActionResult.AlreadyDone::new);
+    }
+}

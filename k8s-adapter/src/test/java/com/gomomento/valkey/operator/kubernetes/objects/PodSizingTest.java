@@ -1,0 +1,73 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.observe.PodDetails;
+import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The limits that a pod really has, wherever Kubernetes notes them. */
+class PodSizingTest {
+
+    private static Map<String, Object> container(Map<String, String> limits) {
+        return Map.of("name", PodTemplate.CONTAINER, "resources", Map.of("limits", limits));
+    }
+
+    private static KubeObject pod(Map<String, String> inSpec, Map<String, String> inStatus) {
+        return new KubeObject(Map.of(
+                "spec", Map.of("containers", List.of(container(inSpec))),
+                "status", Map.of("containerStatuses", List.of(container(inStatus)))));
+    }
+
+    @Test
+    void beforeKubernetes133TheSpecHasTheLimits() {
+        KubeObject pod = pod(Map.of("cpu", "300m", "memory", "128Mi"), Map.of());
+
+        assertThat(PodSizing.read(pod)).isEmpty();
+        assertThat(PodSizing.details(pod).limits()).contains(new Limits(300, 128 << 20));
+        assertThat(PodSizing.details(pod).asCreated()).isFalse();
+    }
+
+    @Test
+    void aMemoryLimitCountsWithoutOneForCpuAndTheLowerOneWhileItChanges() {
+        KubeObject pod = pod(Map.of("memory", "1Gi"), Map.of("memory", "512Mi"));
+
+        assertThat(PodSizing.details(pod).limits()).contains(new Limits(0, 512 << 20));
+    }
+
+    @Test
+    void aLimitOfTheWholePodBindsItsServer() {
+        KubeObject pod = new KubeObject(Map.of(
+                "metadata", Map.of("generation", 1L),
+                "spec",
+                        Map.of(
+                                "containers",
+                                List.of(container(Map.of())),
+                                "resources",
+                                Map.of("limits", Map.of("memory", "64Mi")))));
+
+        assertThat(PodSizing.details(pod))
+                .isEqualTo(PodDetails.NONE.withLimits(new Limits(0, 64 << 20)).withAsCreated(true));
+    }
+
+    @Test
+    void anAmountThatNoKubernetesNodeHasIsNoLimit() {
+        Map<String, String> huge = Map.of("cpu", "1", "memory", "100Ei");
+
+        assertThat(PodSizing.read(pod(huge, huge))).isEmpty();
+        assertThat(PodSizing.details(pod(huge, huge)).limits()).contains(new Limits(1000, 0));
+    }
+
+    @Test
+    void aRequestIsComparedByItsAmounts() {
+        KubeObject pod = pod(Map.of("cpu", "1", "memory", "128Mi"), Map.of());
+
+        assertThat(PodSizing.asksFor(pod, container(Map.of("cpu", "1000m", "memory", "134217728"))))
+                .isTrue();
+        assertThat(PodSizing.asksFor(pod, container(Map.of("cpu", "1", "memory", "256Mi"))))
+                .isFalse();
+    }
+}

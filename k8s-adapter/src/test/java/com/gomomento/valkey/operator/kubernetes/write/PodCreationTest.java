@@ -1,0 +1,144 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import static com.gomomento.valkey.operator.kubernetes.FakeApiServer.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Exporter;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
+import com.gomomento.valkey.operator.kubernetes.Fixtures;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.Json;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.objects.ExporterLogin;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import com.sun.net.httpserver.HttpExchange;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The exporter's password reaches it as a file, and trouble with that file holds up no server. */
+class PodCreationTest {
+    private static final String ABSENT = "{\"kind\": \"Status\", \"details\": {\"name\": \"it\"}}";
+
+    /** What was created, by the last word of its path. */
+    private final Map<String, String> created = new ConcurrentHashMap<>();
+
+    private int ofUsersSecret = 200;
+    private boolean quotaIsFull;
+
+    private void answer(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        String last = path.substring(path.lastIndexOf('/') + 1);
+        if (last.equals("login")) {
+            String secret = "{\"data\": {\"word\": \"" + OwnedObjects.base64("s\"ésame") + "\"}}";
+            json(exchange, ofUsersSecret, ofUsersSecret == 200 ? secret : ABSENT);
+        } else if (exchange.getRequestMethod().equals("GET")) {
+            json(exchange, 404, ABSENT);
+        } else if (quotaIsFull && last.equals("secrets")) {
+            json(exchange, 403, FakeApiServer.status(403, "Forbidden", "exceeded quota"));
+        } else {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            created.put(last, body);
+            json(
+                    exchange,
+                    201,
+                    body.replaceFirst("\"ownerReferences\"", "\"uid\": \"u\", \"resourceVersion\": \"1\", $0"));
+        }
+    }
+
+    private Creation create() throws IOException {
+        CreateMember plain = Fixtures.member(Placement.ANYWHERE, Map.of());
+        Exporter exporter =
+                new Exporter("exporter:1", "100m", "64Mi", Optional.of(new Exporter.Login("a@b", "login", "word")));
+        ClusterSpec spec = plain.spec().withServer(plain.spec().server().withExporter(Optional.of(exporter)));
+        CreateMember member = new CreateMember(
+                plain.name(),
+                plain.shard(),
+                plain.ordinal(),
+                plain.replaces(),
+                spec,
+                plain.template(),
+                Fingerprint.of("access"));
+        try (FakeApiServer server = new FakeApiServer(this::answer);
+                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+            return PodCreation.create(new OwnedWriter(api, new Mirror()), Fixtures.declaration(), member);
+        }
+    }
+
+    private Map<String, Object> passwordFile() throws IOException {
+        KubeObject secret =
+                new KubeObject(Json.read(created.getOrDefault("secrets", "{}").getBytes(StandardCharsets.UTF_8)));
+        return Json.read(Base64.getDecoder()
+                .decode(secret.at("data").text(ExporterLogin.FILE).orElseThrow()));
+    }
+
+    @Test
+    void thePasswordIsInAFileAndInNoVariable() throws IOException {
+        assertThat(create()).isInstanceOf(Creation.Made.class);
+        assertThat(passwordFile()).containsEntry("redis://a%40b@localhost:6379", "s\"ésame");
+        assertThat(created.get("pods"))
+                .contains("REDIS_PASSWORD_FILE", "orders-exporter-mounted")
+                .doesNotContain("secretKeyRef", "secretRef", "same");
+    }
+
+    @Test
+    void bothContainersAreLockedDownAndHaveTheNamedImages() throws IOException {
+        create();
+        KubeObject spec = new KubeObject(
+                        Json.read(created.getOrDefault("pods", "{}").getBytes(StandardCharsets.UTF_8)))
+                .at("spec");
+        List<KubeObject> containers = Stream.of("initContainers", "containers")
+                .flatMap(kind -> spec.objects(kind).stream())
+                .toList();
+        assertThat(containers)
+                .extracting(container -> container.text("image").orElseThrow())
+                .containsExactly("exporter:1", "docker.io/valkey/valkey:9.1.2");
+        assertThat(containers)
+                .allSatisfy(
+                        container -> assertThat(container.at("securityContext").fields())
+                                .containsEntry("readOnlyRootFilesystem", true)
+                                .containsEntry("allowPrivilegeEscalation", false)
+                                .containsEntry("capabilities", Map.of("drop", List.of("ALL"))));
+    }
+
+    @Test
+    void aMissingSecretGivesAnEmptyFile() throws IOException {
+        ofUsersSecret = 404;
+        assertThat(create()).isInstanceOf(Creation.Made.class);
+        assertThat(passwordFile()).isEmpty();
+    }
+
+    /** Otherwise a moment of trouble would take the password from all exporters that start later. */
+    @Test
+    void aSecretThatCannotBeReadIsNotTakenForMissing() throws IOException {
+        ofUsersSecret = 500;
+        assertThat(create()).isInstanceOf(Creation.Failed.class);
+        assertThat(created).isEmpty();
+    }
+
+    @Test
+    void aFullQuotaCostsTheMetricsAndNotTheServer() throws IOException {
+        quotaIsFull = true;
+        assertThat(create())
+                .isEqualTo(
+                        new Creation.Failed(
+                                new ActionResult.Rejected(
+                                        "pod orders-3f9a1 was created, but its exporter may lack the password, because Secret"
+                                                + " orders-exporter-mounted can't be written: exceeded quota; allow that, then restart the cluster")));
+        assertThat(created.get("pods")).contains("exporter:1").doesNotContain("exporter-mounted", "REDIS_PASSWORD");
+    }
+}

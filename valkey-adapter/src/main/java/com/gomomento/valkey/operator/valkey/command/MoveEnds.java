@@ -1,0 +1,70 @@
+package com.gomomento.valkey.operator.valkey.command;
+
+import com.gomomento.valkey.operator.core.plan.MoveCheck;
+import com.gomomento.valkey.operator.valkey.command.SlotMove.Stopped;
+import com.gomomento.valkey.operator.valkey.command.ValkeyCommands.Seen;
+import com.gomomento.valkey.operator.valkey.read.ReportReader;
+import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
+import com.gomomento.valkey.operator.valkey.wire.Reply;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Asks the two ends of a move what decides whether one can take the other's data. */
+final class MoveEnds {
+
+    private static final String DATABASES = "cluster-databases";
+    private static final String NODE_TIMEOUT = "cluster-node-timeout";
+    private static final String LONGEST_ARGUMENT = "proto-max-bulk-len";
+    private static final String LONGEST_COMMAND = "client-query-buffer-limit";
+
+    private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\r\\n]*),ver=(-?\\d{1,10}),");
+    private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,10}):keys=");
+
+    private final ValkeyCommands executor;
+
+    MoveEnds(ValkeyCommands executor) {
+        this.executor = executor;
+    }
+
+    /** Reads a server's running configuration. The spec does not tell it: a server keeps what it was started with. */
+    MoveCheck.End read(Seen server) throws NoAnswer, Stopped {
+        List<Reply> replies = executor.ask(
+                server,
+                List.of(
+                        List.of("INFO", "modules"),
+                        ReportReader.configGet(Set.of(DATABASES, NODE_TIMEOUT, LONGEST_ARGUMENT, LONGEST_COMMAND))),
+                StandardCharsets.ISO_8859_1);
+        SortedMap<String, Long> modules = new TreeMap<>();
+        MODULE.matcher(SlotMove.text(replies.getFirst()))
+                .results()
+                .forEach(module -> modules.put(module.group(1), Long.parseLong(module.group(2))));
+        SortedMap<String, Long> numbers = new TreeMap<>();
+        List<String> words = SlotMove.texts(replies.getLast());
+        for (int i = 0; i + 1 < words.size(); i += 2) {
+            numbers.put(words.get(i), SlotMove.number(new Reply.Text(words.get(i + 1))));
+        }
+        return new MoveCheck.End(
+                server.target().name(),
+                // Before 9.0 a cluster has one database, and no such directive.
+                numbers.getOrDefault(DATABASES, 1L),
+                modules,
+                Duration.ofMillis(numbers.getOrDefault(NODE_TIMEOUT, 0L)),
+                Math.min(numbers.getOrDefault(LONGEST_ARGUMENT, 0L), numbers.getOrDefault(LONGEST_COMMAND, 0L)),
+                server.now().memory().residentBytes());
+    }
+
+    /** Returns the databases in which a server has keys now. */
+    List<Integer> databases(Seen server) throws NoAnswer, Stopped {
+        Reply keyspace = executor.ask(server, List.of(List.of("INFO", "keyspace")), StandardCharsets.ISO_8859_1)
+                .getFirst();
+        return DATABASE.matcher(SlotMove.text(keyspace))
+                .results()
+                .map(database -> Integer.valueOf(database.group(1)))
+                .toList();
+    }
+}

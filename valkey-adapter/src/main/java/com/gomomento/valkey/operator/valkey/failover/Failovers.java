@@ -1,0 +1,75 @@
+package com.gomomento.valkey.operator.valkey.failover;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Listening;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
+import com.gomomento.valkey.operator.valkey.read.LinksReader;
+import com.gomomento.valkey.operator.valkey.read.MalformedReply;
+import com.gomomento.valkey.operator.valkey.wire.Connections;
+import com.gomomento.valkey.operator.valkey.wire.FanOut;
+import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
+import com.gomomento.valkey.operator.valkey.wire.SocketProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/** Notices the end of primaries, and asks the quick questions that prove it. */
+public final class Failovers implements FailoverPort {
+    /** A port of a living machine answers within a millisecond. */
+    private static final Duration PORT = Duration.ofMillis(100);
+
+    /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
+    private static final Duration QUESTION = Duration.ofMillis(150);
+
+    private final Lifelines lifelines;
+    private final Connections connections;
+    private final FanOut fanOut;
+    private final ValkeyCommands executor;
+
+    public Failovers(Lifelines lifelines, Connections connections, FanOut fanOut, ValkeyCommands executor) {
+        this.lifelines = lifelines;
+        this.connections = connections;
+        this.fanOut = fanOut;
+        this.executor = executor;
+    }
+
+    @Override
+    public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
+        lifelines.hold(cluster, servers, hungUp);
+    }
+
+    @Override
+    public SortedMap<NodeName, Listening> listening(List<Target> servers) {
+        SortedMap<NodeName, Listening> ports = fanOut.byName(
+                servers, PORT.multipliedBy(3), server -> Optional.of(SocketProbe.listening(server, PORT)));
+        servers.forEach(server -> ports.putIfAbsent(server.name(), Listening.SILENT));
+        return ports;
+    }
+
+    @Override
+    public SortedMap<NodeName, Set<NodeId>> callers(List<Target> servers) {
+        return fanOut.byName(servers, QUESTION, this::callers);
+    }
+
+    private Optional<Set<NodeId>> callers(Target server) {
+        try {
+            return Optional.of(LinksReader.callers(connections.ask(server, LinksReader.QUESTIONS)));
+        } catch (NoAnswer | MalformedReply e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
+        return executor.elect(replica, takeover);
+    }
+}

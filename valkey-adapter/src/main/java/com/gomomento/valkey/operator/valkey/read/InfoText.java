@@ -1,0 +1,124 @@
+package com.gomomento.valkey.operator.valkey.read;
+
+import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
+import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The {@code name:value} lines of {@code INFO} and {@code CLUSTER INFO}. Headings such as {@code # Server} are skipped.
+ */
+public final class InfoText {
+
+    private static final int KIBIBYTE = 1024;
+
+    private final String source;
+    private final SortedMap<String, String> values;
+
+    private InfoText(String source, SortedMap<String, String> values) {
+        this.source = source;
+        this.values = values;
+    }
+
+    /**
+     * Reads all lines.
+     *
+     * @param source the command, for error messages
+     * @throws MalformedReply if a line has another form, a name comes twice, or the text is cut off
+     */
+    public static InfoText parse(String source, String text) throws MalformedReply {
+        if (!text.endsWith("\n")) {
+            throw new MalformedReply(source + " is cut off", text);
+        }
+        SortedMap<String, String> values = new TreeMap<>();
+        for (String line : text.split("\r?\n", -1)) {
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            int colon = line.indexOf(':');
+            if (colon < 1) {
+                throw new MalformedReply(source + " has a line that is not name:value", line);
+            }
+            if (values.put(line.substring(0, colon), line.substring(colon + 1)) != null) {
+                throw new MalformedReply(source + " has a name twice", line);
+            }
+        }
+        return new InfoText(source, Collections.unmodifiableSortedMap(values));
+    }
+
+    /** The value of {@code name}. Empty if there is no such line. */
+    Optional<String> find(String name) {
+        return Optional.ofNullable(values.get(name));
+    }
+
+    /** The value of {@code name}. It is an error if there is none. */
+    String text(String name) throws MalformedReply {
+        String value = values.get(name);
+        if (value == null || value.isBlank()) {
+            throw new MalformedReply(source + " has no value for", name);
+        }
+        return value;
+    }
+
+    /** The value of {@code name} as a whole number of 0 or more. Servers write -1 for "none yet"; it counts as 0. */
+    public long count(String name) throws MalformedReply {
+        String value = text(name);
+        try {
+            long number = Long.parseLong(value);
+            if (number >= -1) {
+                return Math.max(0, number);
+            }
+        } catch (NumberFormatException e) {
+            // Not a number: throw below, as for a number that is too small.
+        }
+        throw new MalformedReply(source + " has no count for " + name, value);
+    }
+
+    /** The value of {@code name} in seconds. A negative value counts as 0; it appears after a clock was set back. */
+    long age(String name) throws MalformedReply {
+        String value = text(name);
+        return value.matches("-\\d+") ? 0 : count(name);
+    }
+
+    /**
+     * The server's memory use and limit, from the section {@code memory}. Buffers for replicas don't count towards the
+     * limit, so they are subtracted.
+     */
+    MemoryUse memory() throws MalformedReply {
+        long used = count("used_memory") - count("mem_not_counted_for_evict");
+        return new MemoryUse(Math.max(0, used), count("maxmemory"), Math.max(used, orZero("used_memory_rss")));
+    }
+
+    /** True if the section {@code keyspace} lists a database. It lists only those with keys. */
+    boolean hasKeys() {
+        return !values.subMap("db0", "db:").isEmpty();
+    }
+
+    /** What clients have sent lately, from the sections {@code persistence} and {@code stats}. */
+    Load load() throws MalformedReply {
+        double input = find("instantaneous_input_kbps").isPresent() ? decimal("instantaneous_input_kbps") : 0;
+        return new Load(
+                orZero("rdb_changes_since_last_save"), orZero("instantaneous_ops_per_sec"), (long) (input * KIBIBYTE));
+    }
+
+    /** The value of {@code name}. What only refines a plan must not make a node count as unreachable, so it may be missing. */
+    public long orZero(String name) throws MalformedReply {
+        return find(name).isPresent() ? count(name) : 0;
+    }
+
+    /** The value of {@code name} as a decimal number of 0 or more. */
+    double decimal(String name) throws MalformedReply {
+        String value = text(name);
+        try {
+            double number = Double.parseDouble(value);
+            if (number >= 0 && Double.isFinite(number)) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // Not a number: throw below, as for a number that is too small.
+        }
+        throw new MalformedReply(source + " has no decimal number for " + name, value);
+    }
+}

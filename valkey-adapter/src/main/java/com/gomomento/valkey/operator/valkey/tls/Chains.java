@@ -1,0 +1,155 @@
+package com.gomomento.valkey.operator.valkey.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the way from a certificate to its root. The JDK checks a way, but does not search for one here: its search has no limit,
+ * and a tenant can list many CAs of one name.
+ */
+final class Chains {
+    private static final Integer DNS_NAME = 2;
+
+    /** How many signatures a search checks. Real chains need fewer than ten. */
+    private static final int MOST_SIGNATURES = 100;
+
+    /** How many of the chains that were found are checked in full. */
+    private static final int MOST_CHAINS = 8;
+
+    /** A certificate, five intermediate CAs and the root. */
+    private static final int LONGEST_CHAIN = 7;
+
+    private static final String POLICY_MAPPINGS = "2.5.29.33";
+
+    /** In bytes, for one CA. The JDK needs memory for every way through the mappings of all CAs of a chain. */
+    private static final int LONGEST_MAPPINGS = 256;
+
+    private Chains() {}
+
+    /**
+     * Returns the chain from the first of {@code shown} to a root among {@code authorities}, if it is or was or will be valid at some
+     * time. The root must have signed itself, because servers accept no other.
+     */
+    static Optional<List<X509Certificate>> build(List<X509Certificate> shown, List<X509Certificate> authorities) {
+        // A CA may have been renewed with the same key, and stand beside its old self. Then the renewed one counts.
+        Comparator<List<X509Certificate>> byRenewal = Comparator.comparing(
+                        (List<X509Certificate> chain) -> expiry(chain.getLast()))
+                .thenComparing(Chains::end);
+        return search(shown, authorities).stream()
+                .filter(chain -> !begin(chain).isAfter(end(chain)))
+                .sorted(byRenewal.reversed())
+                .limit(MOST_CHAINS)
+                .filter(Chains::isValid)
+                .findFirst();
+    }
+
+    /** Returns the chains whose names and signatures fit, the shortest first. */
+    private static List<List<X509Certificate>> search(List<X509Certificate> shown, List<X509Certificate> authorities) {
+        List<X509Certificate> issuers = Stream.concat(shown.stream(), authorities.stream())
+                .filter(Chains::hasFewMappings)
+                .distinct()
+                .sorted(Comparator.comparing(Chains::expiry).reversed())
+                .toList();
+        List<List<X509Certificate>> whole = new ArrayList<>();
+        Queue<List<X509Certificate>> open = new ArrayDeque<>(List.of(List.of(shown.getFirst())));
+        int signatures = 0;
+        while (!open.isEmpty()) {
+            List<X509Certificate> chain = open.remove();
+            X509Certificate last = chain.getLast();
+            if (isRoot(last) && authorities.contains(last)) {
+                whole.add(chain);
+                continue;
+            }
+            for (X509Certificate issuer : issuers) {
+                boolean fits = chain.size() < LONGEST_CHAIN
+                        && issuer.getSubjectX500Principal().equals(last.getIssuerX500Principal())
+                        && !chain.contains(issuer);
+                if (fits && signatures++ < MOST_SIGNATURES && hasSigned(issuer, last)) {
+                    open.add(Stream.concat(chain.stream(), Stream.of(issuer)).toList());
+                }
+            }
+        }
+        return whole;
+    }
+
+    private static boolean hasFewMappings(X509Certificate certificate) {
+        byte[] mappings = certificate.getExtensionValue(POLICY_MAPPINGS);
+        return mappings == null || mappings.length <= LONGEST_MAPPINGS;
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static boolean isValid(List<X509Certificate> chain) {
+        try {
+            PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(chain.getLast(), null)));
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(Date.from(begin(chain)));
+            CertPathValidator.getInstance("PKIX")
+                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(belowRoot(chain)), parameters);
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private static List<X509Certificate> belowRoot(List<X509Certificate> chain) {
+        return chain.subList(0, chain.size() - 1);
+    }
+
+    /** Returns from when all certificates below the root are valid. */
+    private static Instant begin(List<X509Certificate> chain) {
+        return belowRoot(chain).stream()
+                .map(link -> link.getNotBefore().toInstant())
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
+    /** Returns until when all certificates below the root are valid. */
+    private static Instant end(List<X509Certificate> chain) {
+        return belowRoot(chain).stream()
+                .map(Chains::expiry)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MAX);
+    }
+
+    private static Instant expiry(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    static boolean isRoot(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+    }
+
+    /** Returns the DNS names that a certificate covers, in lower case. */
+    static List<String> names(X509Certificate certificate) throws CertificateException {
+        return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                .flatMap(Collection::stream)
+                .filter(name -> DNS_NAME.equals(name.getFirst()))
+                .map(name -> name.get(1).toString().toLowerCase(Locale.ROOT))
+                .toList();
+    }
+}

@@ -1,0 +1,216 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.wire.Shares.Good;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The open connections: one for each IP and port, and more for the lanes of a key-by-key migration. A failed connection is replaced at its
+ * next use. Connections are closed after some time without use. If there are too many, the longest unused one is
+ * closed.
+ */
+public final class Connections implements AutoCloseable {
+
+    private final Limits limits;
+    private final LongSupplier nanoClock;
+    private final Map<Address, AdminConnection> open = new ConcurrentHashMap<>();
+    private final Map<ClusterKey, Set<String>> kept = new ConcurrentHashMap<>();
+    private final Shares shares = new Shares();
+    private final Semaphore openings;
+
+    public Connections(Limits limits, LongSupplier nanoClock) {
+        this.limits = limits;
+        this.nanoClock = nanoClock;
+        this.openings = new Semaphore(limits.openingsAtOnce());
+    }
+
+    /** The key of a connection. Lane 0 is for all commands; a key-by-key migration also uses the others. */
+    private record Address(String ip, int port, int lane) {}
+
+    /**
+     * Returns the connection to a target, and opens one if needed.
+     *
+     * @throws NoAnswer if the server can't be reached or refuses the login; then no GLIDE client is created
+     */
+    public AdminConnection to(Target target) throws NoAnswer {
+        return to(target, 0);
+    }
+
+    /** Like {@link #to(Target)}. Each lane has its own connection. */
+    public AdminConnection to(Target target, int lane) throws NoAnswer {
+        Address address = new Address(target.ip(), target.port(), lane);
+        AdminConnection known = open.get(address);
+        if (known != null && known.serves(target.password())) {
+            known.touch(nanoClock.getAsLong());
+            return known;
+        }
+        AdminConnection fresh = connect(target);
+        // Another thread may have connected in the meantime and may already use its connection.
+        AdminConnection chosen = open.merge(
+                address,
+                fresh,
+                (current, mine) -> current.serves(target.password()) ? current : replace(current, mine));
+        if (chosen != fresh) {
+            fresh.close();
+        }
+        closeSurplus();
+        return chosen;
+    }
+
+    private static AdminConnection replace(AdminConnection current, AdminConnection fresh) {
+        current.close();
+        return fresh;
+    }
+
+    /**
+     * Asks questions that change nothing. If an older connection gives no answer, asks once more on a new one. The
+     * server may have been restarted unnoticed. A reply that was too large is not asked for again.
+     *
+     * <p>The second attempt begins with a knock. It tells a frozen server from a missing one, and the attempt ends
+     * there for both.
+     */
+    public List<Reply> ask(Target target, List<List<String>> questions) throws NoAnswer {
+        return ask(target, connection -> connection.ask(questions, limits.observe()));
+    }
+
+    /** Questions that depend on what is known of the server. */
+    public interface Questions {
+        List<Reply> ask(AdminConnection connection) throws NoAnswer;
+    }
+
+    /** Like {@link #ask(Target, List)}. */
+    public List<Reply> ask(Target target, Questions questions) throws NoAnswer {
+        AdminConnection connection = to(target);
+        try {
+            return questions.ask(connection);
+        } catch (NoAnswer e) {
+            if (!connection.proven() || e.oversized().isPresent()) {
+                throw e;
+            }
+            return questions.ask(to(target));
+        }
+    }
+
+    /** Returns the share of the namespace that has this server. */
+    public Shares.Share share(Target target) {
+        return shares.of(target.ip());
+    }
+
+    /** Returns a connection over a link. It is not among the open ones yet. */
+    public AdminConnection adopt(Link link, Target target) {
+        return new AdminConnection(link, target.password(), () -> share(target), nanoClock.getAsLong());
+    }
+
+    private AdminConnection connect(Target target) throws NoAnswer {
+        try (Shares.Loan _ =
+                share(target).take(Good.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
+            return adopt(
+                    target.tls().isPresent()
+                            ? TlsLink.open(target, share(target), limits.observe())
+                            : withGlide(target),
+                    target);
+        }
+    }
+
+    private Link withGlide(Target target) throws NoAnswer {
+        RespSocket socket = new RespSocket(target);
+        try {
+            Optional<Unreachable> refusal =
+                    Identity.doubt(target, limits.knock()).or(() -> SocketProbe.knock(target, socket, limits.knock()));
+            if (refusal.isPresent()) {
+                throw new NoAnswer(refusal.get());
+            }
+            takeTurn(openings);
+            try {
+                return GlideLink.open(target, socket.channel());
+            } finally {
+                openings.release();
+            }
+        } catch (NoAnswer e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private NoAnswer crowded() {
+        return new NoAnswer(
+                Reason.OTHER,
+                "too many other connections were being opened for "
+                        + limits.observe().toMillis() + " ms");
+    }
+
+    private void takeTurn(Semaphore turns) throws NoAnswer {
+        try {
+            if (!turns.tryAcquire(limits.observe().toMillis(), TimeUnit.MILLISECONDS)) {
+                throw crowded();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoAnswer(Reason.OTHER, "interrupted while waiting to connect");
+        }
+    }
+
+    /** Closes the connections that have been unused for {@link Limits#idle}. */
+    public void closeIdle() {
+        long now = nanoClock.getAsLong();
+        long idle = limits.idle().toNanos();
+        open.forEach((address, connection) -> {
+            if (now - connection.lastUse() > idle && open.remove(address, connection)) {
+                connection.close();
+            }
+        });
+    }
+
+    /** Closes the connections to those addresses that a cluster has given up since the last call. */
+    public void keep(ClusterKey cluster, Set<String> ips) {
+        Set<String> before = ips.isEmpty() ? kept.remove(cluster) : kept.put(cluster, ips);
+        if (!ips.equals(before)) {
+            shares.assign(cluster.namespace(), before == null ? Set.of() : before, ips);
+        }
+        if (before == null || ips.containsAll(before)) {
+            return;
+        }
+        open.forEach((address, connection) -> {
+            if (before.contains(address.ip()) && !ips.contains(address.ip()) && open.remove(address, connection)) {
+                connection.close();
+            }
+        });
+    }
+
+    private void closeSurplus() {
+        int surplus = open.size() - limits.connections();
+        if (surplus <= 0) {
+            return;
+        }
+        List<Map.Entry<Address, AdminConnection>> oldestFirst = new ArrayList<>(open.entrySet());
+        oldestFirst.sort(Comparator.comparingLong(entry -> entry.getValue().lastUse()));
+        oldestFirst.stream().limit(surplus).forEach(entry -> {
+            if (open.remove(entry.getKey(), entry.getValue())) {
+                entry.getValue().close();
+            }
+        });
+    }
+
+    /** The number of open connections. */
+    public int size() {
+        return open.size();
+    }
+
+    @Override
+    public void close() {
+        open.values().forEach(AdminConnection::close);
+        open.clear();
+    }
+}

@@ -1,0 +1,95 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Runs the same task for many subjects, each on a virtual thread, and gives up on tasks that take too long. */
+public final class FanOut implements AutoCloseable {
+
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("valkey-", 0).factory());
+    /**
+     * Runs {@code task} for all subjects at the same time.
+     *
+     * @param limit for all tasks together. Tasks also have limits of their own; this one is the last resort
+     * @param otherwise makes the result of a task that gave none, from a sentence with the reason
+     * @return one result for each subject, in the same order
+     */
+    public <S, R> List<R> all(
+            List<S> subjects, Duration limit, Function<S, R> task, BiFunction<S, String, R> otherwise) {
+        long end = System.nanoTime() + limit.toNanos();
+        List<Future<R>> futures = new ArrayList<>();
+        try {
+            subjects.forEach(subject -> futures.add(threads.submit(() -> task.apply(subject))));
+        } catch (RejectedExecutionException e) {
+            futures.forEach(future -> future.cancel(true));
+            return subjects.stream()
+                    .map(subject -> otherwise.apply(subject, "the operator has closed its connections"))
+                    .toList();
+        }
+        List<R> results = new ArrayList<>();
+        for (int i = 0; i < subjects.size(); i++) {
+            results.add(result(subjects.get(i), futures.get(i), end, otherwise));
+        }
+        return List.copyOf(results);
+    }
+
+    /**
+     * Asks all servers at the same time, and returns the answers that came within {@code limit}. A late question runs on to its own limit,
+     * because an interruption would close a connection that others use.
+     */
+    public <R> SortedMap<NodeName, R> byName(
+            List<Target> servers, Duration limit, Function<Target, Optional<R>> question) {
+        long end = System.nanoTime() + limit.toNanos();
+        SortedMap<NodeName, Future<Optional<R>>> futures = new TreeMap<>();
+        SortedMap<NodeName, R> answers = new TreeMap<>();
+        try {
+            servers.forEach(server ->
+                    futures.put(server.name(), CompletableFuture.supplyAsync(() -> question.apply(server), threads)));
+        } catch (RejectedExecutionException e) {
+            return answers;
+        }
+        futures.forEach((name, future) ->
+                result(name, future, end, (_, _) -> Optional.empty()).ifPresent(answer -> answers.put(name, answer)));
+        return answers;
+    }
+
+    private static <S, R> R result(S subject, Future<R> future, long end, BiFunction<S, String, R> otherwise) {
+        try {
+            return future.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            future.cancel(true);
+            return otherwise.apply(subject, "no result in time");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            return otherwise.apply(subject, String.valueOf(e.getCause()));
+        } catch (InterruptedException e) {
+            future.cancel(true);
+            Thread.currentThread().interrupt();
+            return otherwise.apply(subject, "interrupted");
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,96 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Finds out who has an address, before the password is sent there in plain text.
+ *
+ * <p>On the port for clients, a server tells nothing before a login. On the cluster bus, it answers anybody's PING with a PONG
+ * that carries its node id, and does not remember the sender. The question does not contain the expected id.
+ */
+public final class Identity {
+
+    /** The size of a message of the bus without gossip, in version 1 of its protocol. */
+    private static final int MESSAGE_BYTES = 2256;
+
+    /** Where a message has its sender's node id. */
+    private static final int ID_FROM = 40;
+
+    private static final int ID_TO = 80;
+    private static final byte[] SIGNATURE = ascii("RCmb");
+
+    private Identity() {}
+
+    /**
+     * Returns why the password must not be sent to a target; empty if it may. With TLS the certificate decides instead.
+     *
+     * @param limit for each of the two ports
+     */
+    public static Optional<Unreachable> doubt(Target target, Duration limit) {
+        if (target.mustBe().isEmpty() || target.tls().isPresent()) {
+            return Optional.empty();
+        }
+        // A firewall may close the bus to the operator. So only the port for clients tells whether a server is gone or
+        // hangs.
+        return silence(target, limit).or(() -> stranger(target, target.mustBe().get(), limit));
+    }
+
+    private static Optional<Unreachable> silence(Target target, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
+        RespSocket socket = new RespSocket(target);
+        try (socket) {
+            socket.connect(target.port(), limit);
+            socket.channel().getOutputStream().write(ascii("PING\r\n"));
+            socket.read(end);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(SocketProbe.failure(e, socket.wasAccepted(), limit));
+        }
+    }
+
+    private static Optional<Unreachable> stranger(Target target, NodeId expected, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
+        int bus = target.port() + RespSocket.BUS_DISTANCE;
+        try (RespSocket socket = new RespSocket(target)) {
+            socket.connect(bus, limit);
+            socket.channel().getOutputStream().write(ping());
+            byte[] head = new byte[ID_TO];
+            for (int i = 0; i < head.length; i++) {
+                head[i] = (byte) socket.read(end);
+            }
+            byte[] named = Arrays.copyOfRange(head, ID_FROM, ID_TO);
+            return Arrays.equals(named, ascii(expected.value()))
+                    ? Optional.empty()
+                    : Optional.of(new Unreachable(
+                            Reason.AUTHENTICATION,
+                            "another server has the address " + target.ip() + ", so the operator does not log in"));
+        } catch (IOException e) {
+            return Optional.of(new Unreachable(
+                    Reason.COMPLAINS,
+                    "the server at " + target.ip() + " may be another pod's, and does not name its node id on port "
+                            + bus + ", so the operator does not log in; open that port to the operator"));
+        }
+    }
+
+    /** A PING is the message of type 0. All that it could say about its sender stays zero. */
+    private static byte[] ping() {
+        return ByteBuffer.allocate(MESSAGE_BYTES)
+                .put(SIGNATURE)
+                .putInt(MESSAGE_BYTES)
+                .putShort((short) 1)
+                .array();
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

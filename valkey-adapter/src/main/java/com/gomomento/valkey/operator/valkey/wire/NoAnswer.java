@@ -1,0 +1,52 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Thrown if a server doesn't answer a round trip. It may have run the commands. */
+public final class NoAnswer extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Unreachable report;
+
+    NoAnswer(Unreachable report) {
+        super(report.reason() + ": " + report.detail());
+        this.report = report;
+    }
+
+    public NoAnswer(Unreachable.Reason reason, String detail) {
+        this(new Unreachable(reason, detail));
+    }
+
+    /** Returns the failure of a round trip whose connection has ended. */
+    static NoAnswer of(IOException failure) {
+        NoAnswer result = failure instanceof Allowance.Exceeded
+                ? new NoAnswer(Unreachable.Reason.COMPLAINS, String.valueOf(failure.getMessage()))
+                : new NoAnswer(Unreachable.Reason.OTHER, "the connection broke: " + failure.getMessage());
+        result.initCause(failure);
+        return result;
+    }
+
+    /** Returns the failure of a round trip that took longer than {@code limit}. */
+    static NoAnswer late(Duration limit) {
+        return new NoAnswer(Unreachable.Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+    }
+
+    /** Returns the name of the command whose reply was too large, if that is the reason. */
+    public Optional<String> oversized() {
+        return getCause() instanceof Allowance.Exceeded exceeded ? Optional.of(exceeded.command()) : Optional.empty();
+    }
+
+    /** The same failure as a report for the observer. */
+    public Unreachable report() {
+        return report;
+    }
+
+    /** The reason for people, without credentials. */
+    public String sentence() {
+        return report.detail();
+    }
+}

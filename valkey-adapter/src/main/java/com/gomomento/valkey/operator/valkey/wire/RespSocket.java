@@ -1,0 +1,122 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.tls.TlsSockets;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+
+/** A connection to one port of a server, without GLIDE. Another thread may close it at any time, which ends every wait. */
+public final class RespSocket implements AutoCloseable {
+    /** The cluster bus has its port this far above the one for clients. */
+    static final int BUS_DISTANCE = 10_000;
+
+    /** A valkey-server's replies to a login and to the commands after it are shorter than this. */
+    private static final int LONGEST_LINE = 1024;
+
+    private final Target target;
+    private final Socket wire = new Socket();
+    private Socket channel = wire;
+
+    public RespSocket(Target target) {
+        this.target = target;
+    }
+
+    /** Connects to a port of the target without TLS. The limit also holds for each later read. */
+    void connect(int port, Duration limit) throws IOException {
+        wire.setTcpNoDelay(true);
+        wire.connect(new InetSocketAddress(target.ip(), port), millis(limit));
+        waitAtMost(limit);
+    }
+
+    /** Connects to the port for clients. With TLS, it returns only once the server has proven that it belongs to the cluster. */
+    public void dial(Duration limit) throws IOException {
+        connect(target.port(), limit);
+        if (target.tls().isPresent()) {
+            channel = TlsSockets.secure(wire, target.tls().get());
+        }
+    }
+
+    /** Returns the command that logs in as this user with the target's password. */
+    List<String> login(String user) {
+        return List.of("AUTH", user, target.password().reveal());
+    }
+
+    /** Returns the login for a connection that stays open, so that {@code CLIENT LIST} shows whose it is. */
+    public List<List<String>> introduction() {
+        return List.of(login(InternalUsers.OPERATOR), List.of("CLIENT", "SETINFO", "LIB-NAME", "valkey-operator"));
+    }
+
+    public void send(List<List<String>> commands) throws IOException {
+        channel.getOutputStream().write(Resp.encode(commands, StandardCharsets.UTF_8));
+    }
+
+    /** Reads one line by {@code end}, a value of {@link System#nanoTime}. */
+    String line(long end) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = read(end); next != '\n'; next = read(end)) {
+            if (line.length() == LONGEST_LINE) {
+                throw Resp.foreign();
+            }
+            line.append((char) next);
+        }
+        return line.toString().stripTrailing();
+    }
+
+    /** Reads one byte. Because each read ends by {@code end}, that limit also holds for a server that sends very slowly. */
+    int read(long end) throws IOException {
+        InputStream answers = channel.getInputStream();
+        long rest = end - System.nanoTime();
+        // A byte that has arrived counts even if the limit has passed, because this process may have been slow.
+        if (rest <= 0 && answers.available() == 0) {
+            throw new SocketTimeoutException();
+        }
+        waitAtMost(Duration.ofNanos(rest));
+        int next = answers.read();
+        if (next < 0) {
+            throw new EOFException("the server closed the connection without an answer");
+        }
+        return next;
+    }
+
+    /** Sets the limit for each read from {@link #channel}. */
+    public void waitAtMost(Duration limit) throws IOException {
+        wire.setSoTimeout(millis(limit));
+    }
+
+    /** Removes the limit for reads, for an owner that closes the socket when its time is up. */
+    void waitWithoutLimit() throws IOException {
+        wire.setSoTimeout(0);
+    }
+
+    /** Returns the socket that carries the commands. With TLS it is an {@link javax.net.ssl.SSLSocket}. */
+    public Socket channel() {
+        return channel;
+    }
+
+    /** True if the server's kernel took the connection, which it does even if the process hangs. */
+    boolean wasAccepted() {
+        return wire.isConnected();
+    }
+
+    boolean isClosed() {
+        return wire.isClosed();
+    }
+
+    @Override
+    public void close() {
+        Link.close(wire);
+    }
+
+    /** Zero would mean no limit. */
+    private static int millis(Duration limit) {
+        return Math.toIntExact(Math.max(1, limit.toMillis()));
+    }
+}

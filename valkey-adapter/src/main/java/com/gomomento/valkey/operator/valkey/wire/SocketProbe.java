@@ -1,0 +1,128 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.observe.Listening;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks with a plain socket whether a server answers: connects, logs in, and sends {@code PING}. Unlike GLIDE, it can
+ * tell a refused connection, a frozen server and a wrong password apart. A GLIDE client is created only after a good
+ * answer. So a dead address costs no more than a socket for a moment.
+ */
+public final class SocketProbe {
+
+    private SocketProbe() {}
+
+    /**
+     * Connects a socket and logs in. The caller closes it.
+     *
+     * @param limit for the whole check
+     * @return why the server can't be used; empty if it can
+     */
+    static Optional<Unreachable> knock(Target target, RespSocket socket, Duration limit) {
+        long end = System.nanoTime() + limit.toNanos();
+        boolean ignored = false;
+        try {
+            socket.connect(target.port(), limit);
+            ignored = true;
+            socket.send(List.of(socket.login(InternalUsers.OPERATOR), List.of("PING")));
+            String login = socket.line(end);
+            ignored = false;
+            if (login.startsWith("-")) {
+                return Optional.of(new Unreachable(complaint(login), words(login, target)));
+            }
+            if (!login.startsWith("+")) {
+                return Optional.of(new Unreachable(
+                        Reason.OTHER, "the program at this address is not a valkey-server: " + words(login, target)));
+            }
+            String pong = socket.line(end);
+            socket.waitWithoutLimit();
+            return pong.startsWith("-LOADING")
+                    ? Optional.of(new Unreachable(Reason.LOADING, words(pong, target)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(failure(e, ignored, limit));
+        }
+    }
+
+    /** Sends one command as another user, with the target's password, over a connection of its own. */
+    public static ActionResult tellAs(String user, Target target, List<String> command, Duration limit) {
+        try (RespSocket socket = new RespSocket(target)) {
+            socket.dial(limit);
+            // One after the other, or the command would run as the default user if the login fails.
+            for (List<String> words : List.of(socket.login(user), command)) {
+                socket.send(List.of(words));
+                String answer = socket.line(System.nanoTime() + limit.toNanos());
+                // A complaint about an ACL file may quote its lines, with their hashes.
+                if (!answer.startsWith("+")) {
+                    return new ActionResult.Rejected(words(answer, target).replaceAll("\\p{XDigit}{64}", "[redacted]"));
+                }
+            }
+            return new ActionResult.Applied();
+        } catch (IOException e) {
+            return new ActionResult.Unknown(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Says why connecting failed.
+     *
+     * @param accepted whether the server's kernel took the connection, which it does even if the process hangs
+     */
+    static Unreachable failure(IOException failure, boolean accepted, Duration limit) {
+        if (failure instanceof SocketTimeoutException) {
+            return new Unreachable(
+                    accepted ? Reason.HUNG : Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+        }
+        boolean refused = failure instanceof ConnectException refusal && isRefusal(refusal);
+        return new Unreachable(refused ? Reason.REFUSED : Reason.OTHER, "connecting failed: " + failure.getMessage());
+    }
+
+    /** True if nothing listens on the port. The same exception also means an unreachable host, so its words decide. */
+    private static boolean isRefusal(ConnectException failure) {
+        return String.valueOf(failure.getMessage()).contains("refused");
+    }
+
+    /**
+     * Tries both ports of a server, without a word to it.
+     *
+     * @param limit for each port
+     */
+    public static Listening listening(Target target, Duration limit) {
+        Listening.Port clients = port(target, target.port(), limit);
+        return new Listening(clients, port(target, target.port() + RespSocket.BUS_DISTANCE, limit));
+    }
+
+    private static Listening.Port port(Target target, int port, Duration limit) {
+        try (RespSocket socket = new RespSocket(target)) {
+            socket.connect(port, limit);
+            return Listening.Port.OPEN;
+        } catch (ConnectException e) {
+            return isRefusal(e) ? Listening.Port.REFUSED : Listening.Port.SILENT;
+        } catch (IOException e) {
+            return Listening.Port.SILENT;
+        }
+    }
+
+    static Reason complaint(String error) {
+        if (error.startsWith("-LOADING")) {
+            return Reason.LOADING;
+        }
+        boolean login = error.startsWith("-WRONGPASS") || error.startsWith("-NOAUTH") || error.startsWith("-ERR AUTH");
+        return login ? Reason.AUTHENTICATION : Reason.COMPLAINS;
+    }
+
+    private static String words(String line, Target target) {
+        String words = line.startsWith("-") ? line.substring(1) : line;
+        return ServerWords.redact(words.replaceAll("\\p{Cntrl}", "?"), target.password());
+    }
+}

@@ -1,0 +1,127 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A connection with TLS. It is not GLIDE's, because it has to dial an address and verify a name, show a certificate, and reach a
+ * server whose certificate has expired (docs/adr/0018-tls.md).
+ */
+public final class TlsLink implements Link {
+    private final RespSocket socket;
+    private final MeteredReplies replies;
+    private final InputStream answers;
+    private final SecretText password;
+
+    private TlsLink(RespSocket socket, SecretText password) throws IOException {
+
+        this.socket = socket;
+        this.replies = new MeteredReplies(socket.channel().getInputStream());
+        this.answers = new BufferedInputStream(replies);
+        this.password = password;
+    }
+
+    /**
+     * Connects, verifies the server, and only then logs in.
+     *
+     * @param limit for each answer of the server. All of them together get twice as long.
+     */
+    public static TlsLink open(Target target, Shares.Share share, Duration limit) throws NoAnswer {
+        RespSocket socket = new RespSocket(target);
+        List<List<String>> introduction = socket.introduction();
+        CompletableFuture<Boolean> done = closeUnlessDone(socket, limit.multipliedBy(2));
+        try (Allowance allowance = new Allowance(introduction, share, limit)) {
+            socket.dial(limit);
+            TlsLink link = new TlsLink(socket, target.password());
+            if (link.exchange(introduction, allowance, StandardCharsets.UTF_8).getFirst()
+                    instanceof Reply.Refusal(String words)) {
+                socket.close();
+                throw new NoAnswer(SocketProbe.complaint("-" + words), words);
+            }
+            socket.waitWithoutLimit();
+            return link;
+        } catch (IOException e) {
+            socket.close();
+            // A server that takes part in a handshake lives, whoever refuses whom.
+            boolean refused = e.getCause() instanceof CertificateException
+                    || String.valueOf(e.getMessage()).contains("fatal alert");
+            throw new NoAnswer(
+                    refused
+                            ? new Unreachable(Reason.COMPLAINS, "the TLS handshake failed: " + e.getMessage())
+                            : SocketProbe.failure(
+                                    done.isDone() ? new SocketTimeoutException() : e, socket.wasAccepted(), limit));
+        } finally {
+            done.complete(true);
+        }
+    }
+
+    /** Closing the socket ends every wait, for room to write and for an answer, however slowly the server sends. */
+    private static CompletableFuture<Boolean> closeUnlessDone(RespSocket socket, Duration limit) {
+        CompletableFuture<Boolean> done =
+                new CompletableFuture<Boolean>().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = done.exceptionally(_ -> {
+            socket.close();
+            return false;
+        });
+        return done;
+    }
+
+    /** Returns the certificates that the server showed, its own first. */
+    public List<X509Certificate> certificates() throws IOException {
+        return Arrays.stream(((SSLSocket) socket.channel()).getSession().getPeerCertificates())
+                .map(X509Certificate.class::cast)
+                .toList();
+    }
+
+    @Override
+    public List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+            throws NoAnswer {
+        CompletableFuture<Boolean> answered = closeUnlessDone(socket, limit);
+        try {
+            return exchange(commands, allowance, charset);
+        } catch (IOException e) {
+            close();
+            throw answered.isDone() ? NoAnswer.late(limit) : NoAnswer.of(e);
+        } finally {
+            answered.complete(true);
+        }
+    }
+
+    private List<Reply> exchange(List<List<String>> commands, Allowance allowance, Charset charset) throws IOException {
+        replies.chargeTo(allowance);
+        socket.channel().getOutputStream().write(Resp.encode(commands, charset));
+        List<Reply> read = new ArrayList<>();
+        while (read.size() < commands.size()) {
+            Reply reply = Resp.read(answers, charset);
+            read.add(reply instanceof Reply.Refusal(String words) ? ServerWords.refusal(words, password) : reply);
+        }
+        return read;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !socket.isClosed();
+    }
+
+    @Override
+    public void close() {
+        socket.close();
+    }
+}

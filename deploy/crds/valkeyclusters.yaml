@@ -645,6 +645,11 @@ spec:
                       ready:
                         type: boolean
                         description: Whether the member's pod is Ready.
+                      slots:
+                        type: string
+                        description: >-
+                          The slots that the server owns, for people to read, such as 0-5460. After four ranges, the text ends with
+                          the number of all its slots in parentheses.
                 readyNodes:
                   type: integer
                   format: int32

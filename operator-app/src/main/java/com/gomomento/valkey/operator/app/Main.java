@@ -86,12 +86,13 @@ public final class Main {
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
         GlideValkeyPort valkey =
                 new GlideValkeyPort(GlideValkeyPort.Settings.DEFAULT, Clock.systemUTC(), Fleet::onHangUp);
-        Journal journal = new SlfJournal();
+        Optional<Metrics> metrics = config.metricsPort().map(Main::serveMetrics);
+        Journal journal =
+                metrics.map(counting -> counting.counted(new SlfJournal())).orElseGet(SlfJournal::new);
+        Function<Planning, ReconcileLoop> loop =
+                planning -> new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning);
         Fleet fleet = new Fleet(
-                steps(
-                        config,
-                        planning ->
-                                new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning)),
+                metrics.map(counting -> counting.counted(loop)).orElseGet(() -> loop.apply(Planner::plan)::step),
                 key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
@@ -112,18 +113,15 @@ public final class Main {
         }
     }
 
-    private static Fleet.Step steps(OperatorConfig config, Function<Planning, ReconcileLoop> loop) {
-        if (config.metricsPort().isEmpty()) {
-            return loop.apply(Planner::plan)::step;
-        }
+    private static Metrics serveMetrics(int port) {
         Metrics metrics = new Metrics();
         try {
-            metrics.serve(config.metricsPort().get());
+            metrics.serve(port);
         } catch (IOException e) {
             // Clusters need their repairs more than anybody needs metrics.
             LOG.atError().addKeyValue("error", String.valueOf(e.getMessage())).log("metrics port cannot be opened");
         }
-        return metrics.counted(loop);
+        return metrics;
     }
 
     private static Optional<OperatorConfig> readConfig(Fabric8KubernetesPort kubernetes) throws InterruptedException {

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -15,11 +16,31 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** The operator's own metrics. No label names a cluster, so their number is fixed and the port tells nothing about tenants. */
 final class Metrics {
+
+    /**
+     * Actions outside of a plan, by the message with which they are logged. The journal is the one place that hears of all of them, from
+     * the loop, from the sampler and from the threads that watch primaries.
+     */
+    static final Map<String, String> UNPLANNED = Map.ofEntries(
+            Map.entry("primary has ended, issued FAILOVER FORCE on replica", "FailoverAfterCrash"),
+            Map.entry("pod of primary is being deleted, failover to replica", "FailoverOfDeletedPod"),
+            Map.entry("primary seems to hang, filling its backlog so that its kubelet can tell", "FillBacklog"),
+            Map.entry("users set at run time", "SetUsers"),
+            Map.entry("users were changed by somebody else, setting them back", "RestoreUsers"),
+            Map.entry("rotating passwords of internal users", "BeginRotation"),
+            Map.entry("logging in with new passwords of internal users", "SwitchCredentials"),
+            Map.entry("revoking old passwords of internal users", "EndRotation"),
+            Map.entry("writing TLS files", "MountCertificates"),
+            Map.entry("TLS files in force", "ReloadTls"),
+            Map.entry("autoscaling changes the number of shards", "Autoscale"),
+            Map.entry("autoscaling keeps the number of shards", "HoldAutoscaling"),
+            Map.entry("adopted cluster of v0.6", "Adopt"));
 
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Map<ClusterKey, Reason.Kind> waiting = new ConcurrentHashMap<>();
@@ -31,12 +52,14 @@ final class Metrics {
             .register(registry);
     private final Counter actions = Counter.builder()
             .name("valkey_operator_actions_total")
-            .help("Actions that steps have planned.")
+            .help("Actions that steps have planned, and those that were done outside of a plan.")
             .labelNames("action")
             .withoutExemplars()
             .register(registry);
 
     Metrics() {
+        // A counter that first appears with the value 1 has no increase, so an alert would miss the first failover.
+        UNPLANNED.values().forEach(actions::initLabelValues);
         GaugeWithCallback.builder()
                 .name("valkey_operator_waiting_clusters")
                 .help("Clusters that differ from their spec, by their worst reason.")
@@ -56,6 +79,15 @@ final class Metrics {
         HTTPServer.builder().port(port).registry(registry).buildAndStart();
     }
 
+    /** Returns a journal that counts the actions outside of a plan, and passes every entry on. */
+    Journal counted(Journal journal) {
+        return entry -> {
+            Optional.ofNullable(UNPLANNED.get(entry.message()))
+                    .ifPresent(action -> actions.labelValues(action).inc());
+            journal.record(entry);
+        };
+    }
+
     /** Returns steps that are counted. {@code loop} makes the loop for a planner. */
     Fleet.Step counted(Function<Planning, ReconcileLoop> loop) {
         ReconcileLoop counting = loop.apply((declaration, resolution, observation, published, ledger, now) ->
@@ -69,6 +101,10 @@ final class Metrics {
                 return outcome;
             }
         };
+    }
+
+    double actionsTotal(String action) {
+        return actions.labelValues(action).get();
     }
 
     private Plan count(ClusterKey key, Plan plan) {

@@ -36,7 +36,7 @@ public final class AccessMessages {
 
     /** Some members have other users, or have not told theirs. */
     public static Reason usersUnderWay(int members, Set<NodeName> lagging) {
-        return new Reason(Reason.Kind.PROGRESS, "the users are in force on " + progress(members, lagging));
+        return new Reason(Reason.Kind.PROGRESS, "updating the users, " + progress(members, lagging));
     }
 
     /** The internal passwords are being changed, and the next step waits for these members. */
@@ -53,7 +53,7 @@ public final class AccessMessages {
                 Reason.Kind.PROGRESS,
                 lagging.isEmpty()
                         ? "writing the TLS files of the pods"
-                        : "the TLS files and settings are in force on " + progress(members, lagging));
+                        : "updating the TLS files and settings, " + progress(members, lagging));
     }
 
     /** A server has new TLS files and does not take them. */
@@ -63,7 +63,7 @@ public final class AccessMessages {
     }
 
     private static String progress(int members, Set<NodeName> lagging) {
-        return (members - lagging.size()) + " of " + members + " nodes, not yet on " + names(lagging);
+        return (members - lagging.size()) + " of " + members + " pods done, waiting for " + names(lagging);
     }
 
     private static String names(Set<NodeName> members) {

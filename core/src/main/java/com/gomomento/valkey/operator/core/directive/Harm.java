@@ -32,7 +32,7 @@ public final class Harm {
             case "maxclients" ->
                 when(
                         number < connections,
-                        connections + " or more, because the other nodes and the operator count as clients");
+                        connections + " or more, because the other pods and the operator count as clients");
             case "maxmemory" ->
                 when(
                         number < 4 * MEGABYTE,
@@ -40,17 +40,17 @@ public final class Harm {
             case "maxmemory-clients", "cluster-link-sendbuf-limit" ->
                 when(
                         isTiny(value),
-                        "0, or 1mb or more, because smaller buffers cut off the operator and the other nodes");
+                        "0, or 1mb or more, because smaller buffers cut off the operator and the other pods");
             case "client-output-buffer-limit" ->
                 when(
                         OF_NORMAL.matcher(value).results().anyMatch(limit -> isTiny(limit.group(1))),
                         "0, or 1mb or more for normal clients, because the operator is one of them");
             case "cluster-node-timeout" ->
-                when(number < 1000, "1000 or more, in milliseconds, because healthy nodes would be held failed");
+                when(number < 1000, "1000 or more, in milliseconds, because healthy pods would be considered failed");
             case "cluster-manual-failover-timeout" ->
-                when(number < 1000 || number > 5000, "1000 to 5000, because the operator gives a hand-over 5 s");
+                when(number < 1000 || number > 5000, "1000 to 5000, because the operator gives a planned failover 5 s");
             case "cluster-blacklist-ttl" ->
-                when(number < 60, "60 or more, because gossip would bring removed nodes back");
+                when(number < 60, "60 or more, because gossip would bring removed pods back");
             case "cluster-slot-migration-log-max-len" ->
                 when(number < 10, "10 or more, because the operator reads there why slots did not move");
             case "min-replicas-to-write" ->
@@ -75,7 +75,7 @@ public final class Harm {
             case "repl-diskless-load" ->
                 when(
                         value.equals("flush-before-load") || value.equals("swapdb"),
-                        "on-empty-db or disabled, because a replica would drop its copy too early or need memory for two");
+                        "on-empty-db or disabled, because a replica would drop its data too early or need twice the memory");
             case "replica-ignore-maxmemory" ->
                 when(value.equals("no"), "yes, because replicas would evict keys that their primary keeps");
             case "replica-announce-ip", "bind-source-addr" ->

@@ -152,8 +152,14 @@ public sealed interface NodeReport {
      *     change in a second.
      * @param commandsPerSecond {@code instantaneous_ops_per_sec}, reads and writes, 0 or more
      * @param bytesPerSecond {@code instantaneous_input_kbps} in bytes, 0 or more
+     * @param fork how far the server's child process is, for example with a full sync; empty without one
      */
-    record Load(long changes, long commandsPerSecond, long bytesPerSecond) {
+    record Load(long changes, long commandsPerSecond, long bytesPerSecond, Optional<Fork> fork) {
+
+        /** Creates the load of a server without a child process. */
+        public Load(long changes, long commandsPerSecond, long bytesPerSecond) {
+            this(changes, commandsPerSecond, bytesPerSecond, Optional.empty());
+        }
 
         /** The load of a server that nobody uses. */
         public static final Load NONE = new Load(0, 0, 0);
@@ -165,6 +171,14 @@ public sealed interface NodeReport {
             Check.atLeast("bytes a second", 0, bytesPerSecond);
         }
     }
+
+    /**
+     * The progress of the child process that sends a server's data.
+     *
+     * @param percent share of the keys that it has sent, 0 to 100 ({@code current_fork_perc}). The server updates it once a second.
+     * @param seconds for how long it has run, 0 or more ({@code rdb_current_bgsave_time_sec})
+     */
+    record Fork(int percent, long seconds) {}
 
     /**
      * The memory of a server.

@@ -110,15 +110,27 @@ public record ClusterStatus(
                 endpoint);
     }
 
-    /** A line of {@code status.nodes}. */
-    public record Node(NodeName name, ShardId shard, Optional<Role> role, Lifecycle lifecycle, boolean ready) {}
+    /**
+     * A line of {@code status.nodes}.
+     *
+     * @param slots the slots that the server reports as its own, for people to read, such as {@code 0-5460}. Empty if it has none or
+     *     does not answer.
+     */
+    public record Node(
+            NodeName name, ShardId shard, Optional<Role> role, Lifecycle lifecycle, boolean ready, String slots) {
+
+        /** Creates a line without slots. */
+        public Node(NodeName name, ShardId shard, Optional<Role> role, Lifecycle lifecycle, boolean ready) {
+            this(name, shard, role, lifecycle, ready, "");
+        }
+    }
 
     /**
      * A standard Kubernetes condition, without its transition time. The writer of the status keeps that.
      *
      * @param type such as {@code Ready}
      * @param holds True or False
-     * @param reason CamelCase, for machines
+     * @param reason CamelCase, for programs
      * @param message for people, may be empty
      */
     public record Condition(String type, boolean holds, String reason, String message) {}

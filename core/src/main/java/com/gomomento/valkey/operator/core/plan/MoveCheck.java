@@ -102,7 +102,7 @@ public final class MoveCheck {
                 .map(module -> source.name() + " has version " + module.getValue() + " of the module "
                         + KeySize.printable(module.getKey()) + ", and " + target.name()
                         + " has none or an older one, so it may not read that module's keys;"
-                        + " load the same module on all nodes");
+                        + " load the same module in all pods");
     }
 
     /** Returns about how long a key blocks the source. */
@@ -157,7 +157,7 @@ public final class MoveCheck {
             return Optional.empty();
         }
         long timeout = Math.ceilDiv(pause.toMillis() * 100 / SAFE_PERCENT + 1, 1000) * 1000;
-        return Optional.of("it would block both nodes for about " + MoveHarm.seconds(pause) + ", and only "
+        return Optional.of("it would block both servers for about " + MoveHarm.seconds(pause) + ", and only "
                 + MoveHarm.seconds(safePause()) + " are safe from a failover; delete or split the key"
                 + (limits.cpuMillis() < 1000 ? ", or raise resources.cpu" : "")
                 + (pause.compareTo(LONGEST_PAUSE) <= 0
@@ -189,7 +189,7 @@ public final class MoveCheck {
                         ? key.bytes() >= before.bytes() / 4 * 3
                         : before.isSameKey(key) && key.bytes() + 1024 >= before.bytes() / 4 * 3)
                 .map(before -> "an earlier try with a key of " + KeySize.amount(before.bytes())
-                        + " blocked the nodes and is not repeated; delete or split the key, or raise resources.cpu,"
+                        + " blocked the servers and is not repeated; delete or split the key, or raise resources.cpu,"
                         + " resources.memory or cluster-node-timeout, or remove the annotation "
                         + MoveHarm.ANNOTATION + " from the pods");
     }

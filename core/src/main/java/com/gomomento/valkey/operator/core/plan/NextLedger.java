@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;
 import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
+import com.gomomento.valkey.operator.core.plan.status.TimeLeft;
 import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Instant;
 import java.util.Optional;
@@ -102,6 +103,7 @@ final class NextLedger {
         setbacks.putAll(FailedHandovers.remember(situation));
         setbacks.putAll(ResizeTries.remember(situation));
         setbacks.putAll(SlowSyncs.remember(situation));
+        setbacks.putAll(TimeLeft.remember(situation, draft));
         setbacks.putAll(LongWait.remember(situation, draft));
         return setbacks;
     }

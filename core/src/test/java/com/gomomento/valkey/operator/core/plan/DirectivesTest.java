@@ -71,7 +71,7 @@ class DirectivesTest {
         assertThat(marked(doubting)).isEqualTo("?maxclients 1000\n?hz\n");
         assertThat(only(doubting, KubernetesAction.MarkPod.class).name()).isEqualTo(scene.node(0, 1).name);
         assertThat(actions(doubting, ValkeyAction.SetDirectives.class)).isEmpty();
-        assertThat(doubting.status().message()).contains("setting new directives on 6 of 6 nodes at run time");
+        assertThat(doubting.status().message()).contains("setting directives on running pods, 0 of 6 done");
 
         doubts(scene.node(0, 1));
         Plan setting = scene.plan();

@@ -62,7 +62,7 @@ class ExplanationTest {
         assertThat(part(scene.explain(), "HandoverRule").waits())
                 .isEqualTo(List.of("most primaries answer and serve clients"));
         assertThat(scene.plan().status().message())
-                .contains("primary " + owner.name + " hands over to " + successor.name
+                .contains("pod " + successor.name + " becomes the primary in place of " + owner.name
                         + " once most primaries answer and serve clients");
     }
 }

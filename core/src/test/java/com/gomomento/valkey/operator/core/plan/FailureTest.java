@@ -148,7 +148,7 @@ class FailureTest {
         scene.node(0, 1).linkUp = false;
         Plan plan = scene.planAndRemember();
         assertThat(actions(plan, KubernetesAction.CreateMember.class)).isEmpty();
-        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("a new node could have its address"));
+        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("a new pod could get its IP address"));
 
         SceneNode another = scene.node(1, 1);
         another.ip = dead.ip;
@@ -173,7 +173,7 @@ class FailureTest {
         Plan plan = scene.plan();
         assertThat(actions(plan, KubernetesAction.DeletePod.class))
                 .noneMatch(delete -> delete.name().equals(replica.name));
-        assertThat(plan.status().message()).contains("waiting for the election of one of its 1 replicas");
+        assertThat(plan.status().message()).contains("waiting for the election of its replica");
     }
 
     /**
@@ -335,6 +335,6 @@ class FailureTest {
 
         Plan plan = scene.plan();
         assertThat(plan.status().state()).isNotEqualTo(ClusterState.ACTIVE);
-        assertThat(plan.status().message()).contains("removing node " + leaving.name);
+        assertThat(plan.status().message()).contains("removing pod " + leaving.name);
     }
 }

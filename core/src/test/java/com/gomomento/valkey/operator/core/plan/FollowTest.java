@@ -73,7 +73,7 @@ class FollowTest {
 
         assertThat(actions(plan, ValkeyAction.Replicate.class)).isEmpty();
         assertThat(plan.reasons())
-                .anyMatch(reason -> reason.text().contains("shard 1 has no primary, waiting for the election"));
+                .anyMatch(reason -> reason.text().contains("shard 1 has no primary; waiting for the election"));
 
         former.delusions.put(elected.id, Optional.empty());
         assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node())

@@ -95,7 +95,9 @@ class HandoverTest {
         Instant failed = accepted(only(scene.planAndRemember(), Failover.class));
         assertThat(triesAt(failed)).isFalse();
         assertThat(scene.plan().status().message())
-                .contains("primary " + old.name + " could not hand over, 1 time;", "not before 2026-11-30T12:00:25Z");
+                .contains(
+                        "the planned failover from primary " + old.name + " has failed 1 time;",
+                        "not before 2026-11-30T12:00:25Z");
         assertThat(triesAt(failed.plusSeconds(19))).isFalse();
         scene.now = failed.plusSeconds(20);
         failed = accepted(only(scene.planAndRemember(), Failover.class));

@@ -22,7 +22,7 @@ class LoadingTest {
         scene.now = scene.now.plusSeconds(600);
         Plan loading = scene.planAndRemember();
         assertThat(actions(loading, DeletePod.class)).isEmpty();
-        assertThat(loading.status().message()).isEqualTo("node " + replica.name + " loads its shard's data");
+        assertThat(loading.status().message()).isEqualTo("pod " + replica.name + " is syncing shard " + replica.shard);
 
         replica.loads = false;
         assertThat(actions(scene.planAndRemember(), DeletePod.class)).isEmpty();

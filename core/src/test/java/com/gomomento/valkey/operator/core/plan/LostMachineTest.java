@@ -62,8 +62,8 @@ class LostMachineTest {
 
         assertThat(plan.status().state()).isEqualTo(ClusterState.UPDATING);
         assertThat(plan.status().message())
-                .contains("no live primary is seen for 5461 slots, shard 0")
-                .contains("if " + old.machine + " is lost for good, delete its Node");
+                .contains("no primary serves 5461 slots of shard 0")
+                .contains("Kubernetes node " + old.machine + " does not confirm it", "kubectl delete node");
         assertThat(actions(plan, ValkeyAction.ClaimSlots.class)).isEmpty();
         assertThat(actions(plan, ValkeyAction.Forget.class)).isEmpty();
     }
@@ -76,7 +76,7 @@ class LostMachineTest {
         scene.node(1, 0).frozen();
         Plan plan = scene.plan();
 
-        assertThat(plan.status().message()).contains("too few others are within reach to elect one");
+        assertThat(plan.status().message()).contains("too few other primaries are reachable to elect one");
         assertThat(actions(plan, ValkeyAction.Failover.class)).isEmpty();
 
         scene.node(0, 0).terminating = true;

@@ -58,7 +58,7 @@ class MachinesTest {
                         .condition("SingleMachineRisk")
                         .orElseThrow()
                         .message())
-                .startsWith("all copies of shard 0 are on machine-0");
+                .startsWith("all pods of shard 0 run on Kubernetes node machine-0");
 
         note(replica, Map.of(Markers.AVOIDS, ""));
         assertThat(created(scene).getFirst().avoids()).containsExactly("machine-0");

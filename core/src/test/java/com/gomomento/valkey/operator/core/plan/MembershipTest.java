@@ -36,7 +36,7 @@ class MembershipTest {
         assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
         assertThat(actions(plan, ValkeyAction.class)).isEmpty();
         assertThat(plan.status().state()).isEqualTo(ClusterState.UPDATING);
-        assertThat(plan.status().message()).contains("no live primary is seen").contains("has not answered");
+        assertThat(plan.status().message()).contains("no primary serves").contains("has not answered");
     }
 
     @Test

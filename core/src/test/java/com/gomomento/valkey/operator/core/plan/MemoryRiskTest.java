@@ -95,8 +95,8 @@ class MemoryRiskTest {
         assertThat(plan.status().state()).isNotEqualTo(ClusterState.INVALID);
         assertThat(warning(plan))
                 .contains(
-                        "maxmemory is " + maxmemory + " in a container of 100Mi, so a full server lacks memory while a"
-                                + " replica copies its data; lower maxmemory to 73mb or raise resources.memory");
+                        "maxmemory is " + maxmemory + " in a container of 100Mi, so a full server lacks memory during a"
+                                + " full sync; lower maxmemory to 73mb or raise resources.memory");
     }
 
     @ParameterizedTest

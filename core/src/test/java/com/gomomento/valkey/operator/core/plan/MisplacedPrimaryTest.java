@@ -43,7 +43,8 @@ class MisplacedPrimaryTest {
         assertThat(failover.node()).isIn(former.name, replica.name);
         assertThat(actions(handsBack, MoveSlots.class)).isEmpty();
         assertThat(handsBack.status().message())
-                .isEqualTo(stray.name + " leads shard 0 and was not made for it;" + " it hands over");
+                .isEqualTo("pod " + stray.name
+                        + " is the primary of shard 0, but belongs to another shard; a replica becomes the primary");
 
         replica.succeeds(stray, 10);
         stray.follows = Optional.of(replica);

@@ -59,6 +59,6 @@ class NoResourcesTest {
         Plan plan = scene.plan();
 
         assertThat(Plans.actions(plan, KubernetesAction.CreateMember.class)).isEmpty();
-        assertThat(plan.status().message()).contains("holds 500 MiB, and new nodes would have room for 70 MiB");
+        assertThat(plan.status().message()).contains("holds 500 MiB, and new pods would have room for 70 MiB");
     }
 }

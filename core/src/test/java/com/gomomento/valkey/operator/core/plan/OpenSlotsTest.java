@@ -135,7 +135,7 @@ class OpenSlotsTest {
         assertThat(close.slots()).isEqualTo(two);
         assertThat(plan.reasons())
                 .extracting(Reason::text)
-                .contains(source.name + " keeps 2 slots whose receiver is dead");
+                .contains(source.name + " keeps 2 slots whose migration target is dead");
     }
 
     @Test

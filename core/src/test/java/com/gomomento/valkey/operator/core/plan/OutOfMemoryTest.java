@@ -31,7 +31,7 @@ class OutOfMemoryTest {
     }
 
     private static String sentence(SceneNode node, Instant at, String more) {
-        return "node " + node.name + " ran out of memory and was killed at " + at + ": limit 100 MiB" + more;
+        return "pod " + node.name + " ran out of memory and was killed at " + at + ": limit 100 MiB" + more;
     }
 
     @Test
@@ -46,7 +46,7 @@ class OutOfMemoryTest {
         Plan plan = scene.planAndRemember();
         assertThat(told(plan.status(), "OutOfMemory"))
                 .contains(sentence(victim, KILLED_AT, ", data 77 MiB when last seen, maxmemory 80 MiB") + ADVICE);
-        assertThat(plan.status().message()).contains("replacing node " + victim.name + " (OOMKilled: out of memory)");
+        assertThat(plan.status().message()).contains("replacing pod " + victim.name + " (OOMKilled: out of memory)");
         assertThat(told(scene.planAndRemember().status(), "OutOfMemory").orElseThrow())
                 .as("while the pod is still there")
                 .contains("data 77 MiB when last seen");
@@ -141,7 +141,7 @@ class OutOfMemoryTest {
         anew.formed = true;
         anew.told = Optional.of(then);
         assertThat(told(anew.plan().status(), "DataLost").orElseThrow())
-                .startsWith("all nodes were lost with their data")
+                .startsWith("all pods were lost with their data")
                 .contains("; " + sentence(scene.node(0, 0), KILLED_AT, "") + ADVICE);
     }
 

@@ -54,7 +54,7 @@ class OutdatedPendingPodTest {
         outdate(scene, waiting);
         Plan plan = scene.planAndRemember();
         assertThat(only(plan, DeletePod.class)).isEqualTo(new DeletePod(waiting.name, waiting.podUid, "1", 0));
-        assertThat(plan.status().message()).contains("replacing " + waiting.name + ", which never came up");
+        assertThat(plan.status().message()).contains("replacing pod " + waiting.name + ", which never started");
 
         waiting.noted = true;
         waiting.vanished();

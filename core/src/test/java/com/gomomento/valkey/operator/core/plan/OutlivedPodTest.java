@@ -100,7 +100,7 @@ class OutlivedPodTest {
         Plan plan = scene.plan();
         assertThat(plan.status().message())
                 .doesNotContain("data")
-                .contains("shard 0 has no primary; waiting until its peers miss it, too");
+                .contains("shard 0 has no primary; waiting until the other pods report the failure, too");
         assertThat(actions(plan, ValkeyAction.Forget.class)).isEmpty();
     }
 
@@ -190,7 +190,7 @@ class OutlivedPodTest {
         old.deadline = Scene.NOW.plusSeconds(20);
         ClusterStatus status = scene.plan().status();
         assertThat(status.slotsAssigned()).isEqualTo(SlotSet.COUNT);
-        assertThat(status.message()).doesNotContain("no live primary").doesNotContain("no primary");
+        assertThat(status.message()).doesNotContain("no primary serves").doesNotContain("no primary");
     }
 
     /** It answers all the time, and says that it has nothing. */
@@ -214,8 +214,8 @@ class OutlivedPodTest {
         Scene scene = Scene.active(3, 0);
         SceneNode old = toldToEnd(scene.node(0, 0));
         assertThat(scene.plan().status().message())
-                .contains("node " + old.name
-                        + " still runs although its pod is being deleted; its data is lost once the kubelet of "
+                .contains("pod " + old.name
+                        + " is being deleted, but its server still runs; its data is lost once the kubelet of "
                         + old.machine + " recovers");
     }
 

@@ -142,7 +142,7 @@ class PlannerTest {
         assertThat(plan.status().message())
                 .isEqualTo("pod " + scene.node(1, 1).name
                         + " serves, but can't become Ready again because another of its containers"
-                        + " has ended (OOMKilled: container log-agent); delete the pod to have it replaced");
+                        + " has exited (OOMKilled: container log-agent); delete the pod to have it replaced");
         assertThat(only(plan, KubernetesAction.ApplyDisruptionBudget.class).minAvailable())
                 .isEqualTo(4);
     }
@@ -212,7 +212,7 @@ class PlannerTest {
         assertThat(plan.actions()).isEmpty();
         assertThat(plan.status().state()).isEqualTo(ClusterState.UPDATING);
         assertThat(plan.status().message())
-                .contains("1 of 2 nodes run with earlier users")
+                .contains("1 of 2 pods run with earlier users")
                 .contains(scene.node(0, 1).name.value());
     }
 

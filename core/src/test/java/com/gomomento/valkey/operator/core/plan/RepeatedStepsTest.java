@@ -57,8 +57,7 @@ class RepeatedStepsTest {
         primary.commands = 1_000;
 
         assertThat(handoversWithin(Duration.ofHours(1))).isEqualTo(5);
-        assertThat(after(20).status().message())
-                .contains("could not hand over, 5 times in a row", "delete the pod of a replica");
+        assertThat(after(20).status().message()).contains("has failed 5 times in a row", "delete the pod of a replica");
 
         primary.commands = 0;
         assertThat(handoversWithin(Duration.ofMinutes(20)))

@@ -122,7 +122,7 @@ class ResizeTest {
         newReplica();
         Plan first = scene.planAndRemember();
         assertThat(actions(first, Replicate.class)).isEmpty();
-        assertThat(first.status().message()).contains("once " + primary.name + " has the memory to be copied");
+        assertThat(first.status().message()).contains("once " + primary.name + " has the memory for a full sync");
         settle();
         assertThat(replica.follows).contains(primary);
         assertThat(primary.sizing.orElseThrow().inForce().memoryBytes()).isGreaterThan(110 * MIB);
@@ -237,7 +237,8 @@ class ResizeTest {
         Plan plan = scene.planAndRemember();
         assertThat(actions(plan, CreateMember.class)).isEmpty();
         assertThat(actions(plan, SetDirectives.class)).hasSize(2);
-        assertThat(plan.status().message()).contains("once " + primary.name + " holds no more than new nodes may");
+        assertThat(plan.status().message())
+                .contains("once " + primary.name + " has evicted enough keys to fit into the new pods");
         new Aftermath(scene, Optional.empty()).of(plan);
         scene.nodes.forEach(node -> node.usedBytes = 40 * MIB);
         assertThat(actions(scene.plan(), CreateMember.class)).hasSize(1);

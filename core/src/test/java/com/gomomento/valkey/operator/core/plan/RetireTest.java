@@ -94,7 +94,7 @@ class RetireTest {
         Scene scene = replaced();
         NodeName old = scene.nodes.get(1).name;
         assertThat(deleted(scene)).containsExactly(old);
-        assertThat(reasons(scene)).contains(old + " is replaced by " + scene.node(0, 1).name + " and leaves");
+        assertThat(reasons(scene)).contains("pod " + scene.node(0, 1).name + " replaces " + old);
 
         scene.node(0, 1).linkUp = false;
         assertThat(deleted(scene)).isEmpty();
@@ -142,7 +142,7 @@ class RetireTest {
             scene.replicas = 1;
             scene.node(0, outdated).template = Optional.of("00112233445566aa");
             assertThat(deleted(scene)).containsExactly(scene.node(0, outdated).name);
-            assertThat(reasons(scene)).contains("surplus replica " + scene.node(0, outdated).name + " leaves");
+            assertThat(reasons(scene)).contains("removing the surplus replica " + scene.node(0, outdated).name);
         }
     }
 
@@ -185,7 +185,7 @@ class RetireTest {
     void aDrainedShardLeavesWithAllOfItsMembers() {
         Scene scene = drained();
         assertThat(deleted(scene)).containsExactlyInAnyOrder(scene.node(1, 0).name, scene.node(1, 1).name);
-        assertThat(reasons(scene)).contains("shard 1 leaves with 2 nodes");
+        assertThat(reasons(scene)).contains("removing shard 1 and its 2 pods");
     }
 
     @Test
@@ -204,7 +204,7 @@ class RetireTest {
 
     /** Who is said to leave of two on one seat. */
     private static Predicate<String> leaves(SceneNode goes, SceneNode stays) {
-        return reason -> reason.startsWith(goes.name + " is replaced by " + stays.name + " and leaves");
+        return reason -> reason.startsWith("pod " + stays.name + " replaces " + goes.name);
     }
 
     @Test

@@ -42,7 +42,7 @@ class RollTest {
         assertThat(created.replaces()).hasValue(scene.node(0, 1).name);
         assertThat(created.ordinal()).isEqualTo(1);
         assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
-        assertThat(plan.status().message()).contains("0 of 6 nodes have the image");
+        assertThat(plan.status().message()).contains("0 of 6 pods done");
     }
 
     @Test
@@ -349,7 +349,7 @@ class RollTest {
         Plan plan = scene.plan();
         assertThat(actions(plan, KubernetesAction.CreateMember.class)).isEmpty();
         assertThat(plan.status().message())
-                .contains(full.name + " holds 90 MiB, and new nodes would have room for 70 MiB");
+                .contains(full.name + " holds 90 MiB, and new pods would have room for 70 MiB");
 
         full.usedBytes = 70L << 20;
         assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).hasSize(1);
@@ -364,6 +364,6 @@ class RollTest {
         Scene scene = Scene.active(3, 1);
         scene.nodes.forEach(node -> Plans.outdate(scene, node));
         scene.shards = 6;
-        assertThat(scene.plan().reasons()).noneMatch(reason -> reason.text().contains("6 of 12 nodes have the image"));
+        assertThat(scene.plan().reasons()).noneMatch(reason -> reason.text().contains("6 of 12 pods done"));
     }
 }

@@ -54,7 +54,7 @@ class ScaleTest {
                 .allMatch(member -> member.shard().index() == 3);
         assertThat(actions(plan, ValkeyAction.class)).isEmpty();
         assertThat(plan.status().state()).isEqualTo(ClusterState.UPDATING);
-        assertThat(plan.status().message()).contains("moved 0 of 4,096 slots for 4 shards");
+        assertThat(plan.status().message()).contains("resharding to 4 shards, 0 of 4,096 slots moved");
     }
 
     @Test
@@ -116,7 +116,7 @@ class ScaleTest {
 
         Plan plan = scene.planAndRemember();
         assertThat(actions(plan, ValkeyAction.MoveSlots.class)).isEmpty();
-        assertThat(plan.status().message()).contains("moved 0 of");
+        assertThat(plan.status().message()).contains(" shards, 0 of");
     }
 
     @Test
@@ -127,7 +127,7 @@ class ScaleTest {
         scene.node(0, 0).slots = scene.node(0, 0).slots.minus(first);
         scene.node(3, 0).slots = first;
 
-        assertThat(scene.plan().status().message()).contains("moved 1,365 of 4,096 slots for 4 shards");
+        assertThat(scene.plan().status().message()).contains("resharding to 4 shards, 1,365 of 4,096 slots moved");
     }
 
     @Test
@@ -250,7 +250,7 @@ class ScaleTest {
         SceneNode gone = scene.node(0, 1).vanished();
 
         assertThat(scene.plan().status().message())
-                .contains("removing node " + gone.name)
+                .contains("removing pod " + gone.name)
                 .doesNotContain("lost");
     }
 

@@ -84,6 +84,6 @@ class ServingBeforeActiveTest {
         Plan told = scene.planAndRemember();
         scene.node(1, 0).hung();
         scene.now = scene.now.plusSeconds(60);
-        assertThat(again(scene, again(scene, told)).status().message()).contains("no live primary is seen for");
+        assertThat(again(scene, again(scene, told)).status().message()).contains("no primary serves");
     }
 }

@@ -41,7 +41,7 @@ class SpreadTest {
 
         ValkeyAction.Failover failover = only(plan, ValkeyAction.Failover.class);
         assertThat(failover.node()).isEqualTo(scene.node(1, 1).name);
-        assertThat(plan.status().message()).contains("2 of 3 primaries run on a");
+        assertThat(plan.status().message()).contains("2 of 3 primaries run on Kubernetes node a");
         handOver(scene, failover);
         assertThat(scene.plan().status().state()).isEqualTo(ClusterState.ACTIVE);
     }

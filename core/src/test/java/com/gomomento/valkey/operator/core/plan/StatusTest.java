@@ -73,7 +73,7 @@ class StatusTest {
 
         assertThat(status.state()).isEqualTo(ClusterState.INVALID);
         assertThat(status.message())
-                .startsWith("no live primary is seen for 16384 slots")
+                .startsWith("no primary serves 16384 slots")
                 .contains("ValkeyConfig config does not exist");
     }
 
@@ -85,7 +85,7 @@ class StatusTest {
             scene.node(shard, 0).died("Error", 137, "");
         }
         assertThat(scene.plan().status().message())
-                .startsWith("no live primary is seen for 16384 slots")
+                .startsWith("no primary serves 16384 slots")
                 .contains("nothing is changed while spec.paused is true");
     }
 
@@ -101,7 +101,7 @@ class StatusTest {
         SceneNode lost = scene.node(1, 1).vanished();
         ClusterStatus status = scene.plan(before).status();
         assertThat(status.message())
-                .isEqualTo("ValkeyConfig config does not exist; until then these lost nodes are not replaced: "
+                .isEqualTo("ValkeyConfig config does not exist; until then these lost pods are not replaced: "
                         + lost.name);
         assertThat(status.readyNodes()).isEqualTo(5);
     }
@@ -114,14 +114,15 @@ class StatusTest {
     }
 
     @Test
-    void threeReasonsAreShownAndTheRestIsCounted() {
+    void threeProblemsAreShownAndTheRestIsCounted() {
         Scene scene = Scene.active(3, 1);
         scene.nodes.forEach(node -> node.ready = false);
         scene.node(0, 1).died("Error", 137, "");
-        scene.node(1, 1).answers = false;
+        List.of(scene.node(1, 0), scene.node(1, 1), scene.node(2, 1)).forEach(node -> node.answers = false);
         Plan plan = scene.plan();
-
-        int reasons = plan.reasons().size();
+        long reasons = plan.reasons().stream()
+                .filter(reason -> reason.kind() != Reason.Kind.PROGRESS)
+                .count();
         assertThat(reasons).isGreaterThan(3);
         assertThat(plan.status().message()).endsWith("; and " + (reasons - 3) + " more");
         assertThat(plan.status().message())
@@ -180,11 +181,11 @@ class StatusTest {
         node.noted = false;
         node.answers = false;
         node.createdAt = scene.now.minusSeconds(10);
-        assertThat(scene.plan().status().message()).startsWith("waiting for 1 of 1 nodes to start");
+        assertThat(scene.plan().status().message()).endsWith("pod " + node.name + " is starting");
 
         node.createdAt = scene.now.minusSeconds(31);
         assertThat(scene.plan().status().message())
-                .startsWith("node " + node.name + " runs and does not answer the operator: no connection to " + node.ip
+                .startsWith("pod " + node.name + " runs and does not answer the operator: no connection to " + node.ip
                         + ":6379, which a NetworkPolicy or a firewall may block");
     }
 
@@ -204,7 +205,7 @@ class StatusTest {
         scene.nodes.forEach(node -> node.answers = false);
         assertThat(scene.plan().status().message())
                 .startsWith("no server answers the operator at port 6379, but 6 pods are Ready")
-                .doesNotContain("no live primary");
+                .doesNotContain("no primary serves");
     }
 
     /** Autoscalers and pipelines edit the spec, too, and none of them reads what was lost. */

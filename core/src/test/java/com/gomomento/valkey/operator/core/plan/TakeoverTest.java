@@ -43,7 +43,7 @@ class TakeoverTest {
         Scene scene = Scene.active(3, 2);
         scene.node(0, 0).died("Error", 137, "");
         assertThat(reasons(scene.plan()))
-                .contains("shard 0 has no primary, waiting for the election of one of its 2 replicas");
+                .contains("shard 0 has no primary; waiting for the election of one of its 2 replicas");
     }
 
     @Test
@@ -55,7 +55,7 @@ class TakeoverTest {
         assertThat(takesOver(plan)).isFalse();
         assertThat(reasons(plan))
                 .contains("shard 0 has no primary and too few primaries are left to elect one;"
-                        + " waiting a moment for a replica that may hold more");
+                        + " waiting a moment for a replica that may have newer data");
         assertThat(plan.requeueAfter()).isLessThanOrEqualTo(NOTICE_POLL);
     }
 
@@ -169,7 +169,7 @@ class TakeoverTest {
         lead.died("Error", 137, "");
         assertThat(reasons(scene.plan()))
                 .contains(scene.node(2, 1).name
-                        + " follows a dead node without slots; it becomes the primary of shard 2");
+                        + " replicates from a dead primary without slots; it becomes the primary of shard 2");
     }
 
     /**
@@ -204,8 +204,7 @@ class TakeoverTest {
         scene.node(0, 0).died("Error", 137, "");
         scene.node(0, 1).linkUp = false;
         scene.node(0, 1).downSeconds = 86_400;
-        assertThat(reasons(scene.plan()))
-                .contains("shard 0 has no primary, waiting for the election of one of its 1 replicas");
+        assertThat(reasons(scene.plan())).contains("shard 0 has no primary; waiting for the election of its replica");
     }
 
     /** No election would ever come, and a dead primary's shard would be down until somebody noticed. */

@@ -72,7 +72,7 @@ class UnprovenSpecTest {
             assertThat(made.spec().server().image()).isEqualTo(EARLIER_IMAGE);
             assertThat(made.template().hex()).isEqualTo(earlier);
             assertThat(plan.status().message())
-                    .contains("the new spec can't run (ErrImagePull: not found), so lost nodes are made");
+                    .contains("the new spec can't run (ErrImagePull: not found), so lost pods are replaced");
         }
 
         @Test
@@ -113,7 +113,7 @@ class UnprovenSpecTest {
             assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
             assertThat(plan.status().message())
                     .contains("cannot start: ErrImagePull")
-                    .doesNotContain("lost nodes");
+                    .doesNotContain("lost pods");
         }
 
         @Test

@@ -71,7 +71,7 @@ class UnreachableMemberTest {
         Plan plan = afterPatience(scene);
         assertThat(plan.actions()).noneMatch(KubernetesAction.DeletePod.class::isInstance);
         assertThat(plan.status().message())
-                .contains(scene.node(0, 1).name + " answers the operator, but most of its peers");
+                .contains(scene.node(0, 1).name + " answers the operator, but most other pods");
     }
 
     /** Nobody who is woken by this message is to look for an outage that there is not. */
@@ -85,8 +85,8 @@ class UnreachableMemberTest {
         scene.now = Scene.NOW.plusSeconds(11);
         Plan plan = scene.plan();
         assertThat(plan.status().message())
-                .startsWith("node " + scene.node(0, 0).name + " has not answered the operator since ")
-                .contains("its peers reach it")
+                .startsWith("pod " + scene.node(0, 0).name + " has not answered the operator since ")
+                .contains("the other pods reach it")
                 .doesNotContain("primary");
         assertThat(messages(plan)).doesNotContain("primary unhealthy but replicas exist, waiting for auto-failover");
         assertThat(plan.status().slotsAssigned()).isEqualTo(SlotSet.COUNT);

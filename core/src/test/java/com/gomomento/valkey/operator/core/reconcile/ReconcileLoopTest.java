@@ -73,8 +73,8 @@ class ReconcileLoopTest extends StepFixture {
                 .extracting(ClusterStatus::state, ClusterStatus::message)
                 .containsExactly(tuple(
                         ClusterState.INVALID,
-                        "ValkeyNode cache-1: spec.shard is missing; until that is mended, nothing of this cluster is changed"
-                                + " or repaired"));
+                        "ValkeyNode cache-1: spec.shard is missing; until that is corrected, the operator changes and repairs"
+                                + " nothing in this cluster"));
 
         snapshot = new KubernetesPort.Obscured(present(true).declaration(), Optional.empty(), "");
         step(Planner::plan, REMEMBERED);

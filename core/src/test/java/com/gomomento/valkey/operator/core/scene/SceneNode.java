@@ -129,6 +129,7 @@ public final class SceneNode {
     public long commands;
 
     public long maxBytes;
+    public Optional<NodeReport.Fork> fork = Optional.empty();
 
     /** Lines of this node's own view that differ from the truth. */
     public final SortedMap<NodeId, Optional<MemberBelief>> delusions = new TreeMap<>();
@@ -365,7 +366,8 @@ public final class SceneNode {
                 new NodeReport.Load(
                         commands * Duration.between(Scene.NOW, scene.now).toSeconds(),
                         commands,
-                        commands * BYTES_A_COMMAND));
+                        commands * BYTES_A_COMMAND,
+                        fork));
     }
 
     private OptionalLong down() {

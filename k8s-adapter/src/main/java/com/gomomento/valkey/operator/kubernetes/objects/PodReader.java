@@ -251,7 +251,7 @@ final class PodReader {
                 : Optional.of(new PodView.Exit(
                         PodView.Exit.RESTARTING,
                         Optional.empty(),
-                        "container " + nameOf(sidecar) + " has ended ("
+                        "container " + nameOf(sidecar) + " has exited ("
                                 + end.text("reason").orElse("Error") + ")"));
     }
 

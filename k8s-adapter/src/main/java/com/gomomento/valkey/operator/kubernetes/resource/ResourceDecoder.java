@@ -218,7 +218,8 @@ public final class ResourceDecoder {
                 new ShardId(node.requiredInteger("shard")),
                 node.word("role", Words.ROLES),
                 node.requiredWord("lifecycle", Words.LIFECYCLES),
-                node.flag("ready"));
+                node.flag("ready"),
+                node.text("slots").orElse(""));
     }
 
     private static NodeRecord readNode(CustomObject object, Fields root) {

@@ -170,6 +170,9 @@ public final class ResourceEncoder {
             node.role().ifPresent(role -> line.put("role", role.word()));
             line.put("lifecycle", node.lifecycle().word());
             line.put("ready", node.ready());
+            if (!node.slots().isEmpty()) {
+                line.put("slots", node.slots());
+            }
             list.add(line);
         }
         return list;

@@ -135,7 +135,7 @@ public final class KubernetesActions {
         return same
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Rejected(
-                        "member " + name.name() + " has had its pod; a lost pod is replaced under a new name");
+                        "ValkeyNode " + name.name() + " has had its pod; a lost pod is replaced under a new name");
     }
 
     private Optional<Credentials> credentials(ClusterDeclaration owner) {

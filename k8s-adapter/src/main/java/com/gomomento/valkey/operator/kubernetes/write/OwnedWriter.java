@@ -340,7 +340,8 @@ public final class OwnedWriter {
     }
 
     /**
-     * Returns what the object must have after a write. Its UID and version only select it, and next steps are optional.
+     * Returns what the object must have after a write. Its UID and version only select it. Next steps and slots are only for
+     * people, so CRDs that lack these fields do no harm.
      */
     private static Map<String, Object> needed(Map<String, Object> body) {
         SortedMap<String, Object> metadata = new TreeMap<>(OwnedObjects.metadata(body));
@@ -348,11 +349,21 @@ public final class OwnedWriter {
         SortedMap<String, Object> wish = new TreeMap<>(body);
         wish.put("metadata", metadata);
         if (body.get("status") instanceof Map<?, ?> status) {
-            Map<?, ?> fields = new HashMap<>(status);
+            Map<Object, Object> fields = new HashMap<>(status);
             fields.remove(StatusWriter.NEXT_STEPS);
+            if (fields.get("nodes") instanceof List<?> nodes) {
+                fields.put(
+                        "nodes", nodes.stream().map(OwnedWriter::withoutSlots).toList());
+            }
             wish.put("status", fields);
         }
         return wish;
+    }
+
+    private static Object withoutSlots(Object node) {
+        Map<?, ?> fields = new HashMap<>((Map<?, ?>) node);
+        fields.remove("slots");
+        return fields;
     }
 
     /**

@@ -252,7 +252,7 @@ class PodReaderTest {
         {"phase": "PHASE", "initContainerStatuses": [
          {"name": "exporter", "ready": false, "lastState": {"terminated": {"reason": "OOMKilled"}}}]}""";
         String running = status.replace("PHASE", "Running");
-        String words = "container exporter has ended (OOMKilled)";
+        String words = "container exporter has exited (OOMKilled)";
 
         assertThat(pod(status.replace("PHASE", "Pending")).trouble()).contains(new Waiting("Restarting", words));
         assertThat(pod(running).exit()).contains(new PodView.Exit("Restarting", Optional.empty(), words));

@@ -59,7 +59,12 @@ class SchemaTest {
             List.of(new ClusterStatus.Condition("Ready", true, "Ready", "")),
             1,
             List.of(new ClusterStatus.Node(
-                    new NodeName("a-00000"), new ShardId(0), Optional.of(Role.PRIMARY), Lifecycle.ACTIVE, true)),
+                    new NodeName("a-00000"),
+                    new ShardId(0),
+                    Optional.of(Role.PRIMARY),
+                    Lifecycle.ACTIVE,
+                    true,
+                    "0-16383")),
             1,
             1,
             16384,

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
@@ -41,6 +44,7 @@ class StatusWriterTest {
     private KubeObject stored = cluster(1, Map.of());
 
     private boolean forbidden;
+    private boolean dropsSlots;
     private int patches;
     private Instant now = Instant.parse("2026-11-30T12:00:00Z");
 
@@ -91,9 +95,11 @@ class StatusWriterTest {
                         exchange, 409, FakeApiServer.status(409, "Conflict", "the object has been modified"));
                 return;
             }
+            String status = new String(Json.write(patch.at("status").fields()), StandardCharsets.UTF_8);
             stored = cluster(
                     Integer.parseInt(stored.resourceVersion()) + 1,
-                    patch.at("status").fields());
+                    Json.read((dropsSlots ? status.replace("\"slots\":", "\"dropped\":") : status)
+                            .getBytes(StandardCharsets.UTF_8)));
         }
         FakeApiServer.json(exchange, 200, new String(Json.write(stored.fields()), StandardCharsets.UTF_8));
     }
@@ -156,6 +162,27 @@ class StatusWriterTest {
         assertThat(publish(Optional.of(status("waits")), "late")).isInstanceOf(ActionResult.Rejected.class);
         assertThat(message()).isEqualTo("is active");
         assertThat(stored.resourceVersion()).isEqualTo("77");
+    }
+
+    /** Helm does not upgrade CRDs. A refusal would hold up the repair after a loss of data, which is published first. */
+    @Test
+    void crdsThatLackTheSlotsOfAPodDoNoHarm() {
+        dropsSlots = true;
+        ClusterStatus.Node node = new ClusterStatus.Node(
+                new NodeName("orders-1a2b3"), new ShardId(0), Optional.empty(), Lifecycle.ACTIVE, true, "0-16383");
+        ClusterStatus status = new ClusterStatus(
+                ClusterState.ACTIVE,
+                "",
+                1,
+                List.of(),
+                1,
+                List.of(node),
+                1,
+                1,
+                16384,
+                Optional.of("9.1.2"),
+                "orders:6379");
+        assertThat(publish(Optional.empty(), status)).isEqualTo(new ActionResult.Applied());
     }
 
     @Test

@@ -56,7 +56,9 @@ class OperatorConfigIT {
                     "a step to be counted",
                     () -> page.get().matches("(?s).*valkey_operator_reconcile_seconds_count [1-9].*"));
             assertThat(page.get())
-                    .contains("valkey_operator_waiting_clusters{reason=\"blocked\"}")
+                    .contains(
+                            "valkey_operator_waiting_clusters{reason=\"blocked\"}",
+                            "valkey_operator_actions_total{action=\"FailoverAfterCrash\"} 0")
                     .doesNotContain("shop");
         }
     }

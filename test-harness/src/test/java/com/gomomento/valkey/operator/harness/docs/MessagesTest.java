@@ -56,7 +56,7 @@ class MessagesTest {
             "0 0 800",
             "and more",
             "the server gives no reason",
-            "the fail-over before",
+            "the previous failover",
             "its machine",
             "its address");
 

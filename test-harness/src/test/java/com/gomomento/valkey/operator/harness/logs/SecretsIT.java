@@ -144,7 +144,7 @@ class SecretsIT {
                 "the broken cluster to say why it does not form",
                 () -> broken.find()
                         .filter(view ->
-                                !view.message().isEmpty() && !view.message().contains("waiting for pod"))
+                                !view.message().isEmpty() && !view.message().startsWith("creating the cluster"))
                         .isPresent());
     }
 }

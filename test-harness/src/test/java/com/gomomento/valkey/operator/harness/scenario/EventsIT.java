@@ -24,7 +24,7 @@ class EventsIT {
         String heir = cluster.member(0, false).getMetadata().getName();
         scenario.faults().limitPods(1);
         scenario.faults().kill(cluster.member(0, true));
-        cluster.awaitEvent("FailedOver x1: " + heir, LIMIT);
+        cluster.awaitEvent("FailedOver x1: pod " + heir, LIMIT);
         assertThat(cluster.awaitEvent("Blocked", LIMIT)).contains("quota");
         scenario.faults().limitPods(4);
         scenario.faults().kill(cluster.pod(heir));

@@ -88,7 +88,7 @@ class HeldUpSlotsIT {
             // Nor does it go to a smaller node, which would refuse every write from then on.
             Pod large = cluster.member(0, true);
             wishMemory(scenario, "64Mi", "noeviction");
-            cluster.awaitMessage("new nodes would have room for 45 MiB", TELLING);
+            cluster.awaitMessage("new pods would have room for 45 MiB", TELLING);
             assertThat(cluster.member(0, true).getMetadata().getUid())
                     .isEqualTo(large.getMetadata().getUid());
             writer.stop();

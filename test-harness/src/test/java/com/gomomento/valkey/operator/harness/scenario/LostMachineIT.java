@@ -127,7 +127,7 @@ class LostMachineIT {
                                 "--subresource=status",
                                 "-p",
                                 "{\"status\":{\"phase\":\"Failed\"}}");
-                cluster.awaitMessage("still runs although its pod is being deleted", HEALING);
+                cluster.awaitMessage("is being deleted, but its server still runs", HEALING);
                 single.awaitEvent("FailedOver", HEALING);
                 Patience.untilNone(
                         HEALING, "successors to take over", () -> cluster.view().notActive());

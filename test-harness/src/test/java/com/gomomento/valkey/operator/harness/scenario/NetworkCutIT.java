@@ -77,7 +77,7 @@ class NetworkCutIT {
                         "the replica to be elected",
                         () -> cluster.view(replica).self().slotCount() > 0);
                 cluster.awaitMessage(
-                        "node " + primary.getMetadata().getName() + " answers the operator, but most of its peers",
+                        "pod " + primary.getMetadata().getName() + " answers the operator, but most other pods",
                         HEALING);
                 Patience.pause(NOTICING);
                 assertThat(cluster.view(primary).clusterInfo()).containsEntry("cluster_state", "fail");
@@ -102,9 +102,9 @@ class NetworkCutIT {
         try (Writer writer = cluster.startWriter()) {
             try (NetworkCut _ = scenario.faults().cut(one, Way.BOTH, Traffic.of(operator));
                     NetworkCut _ = scenario.faults().cut(other, Way.OUT, Traffic.of(operator))) {
-                cluster.awaitMessage("node " + one.getMetadata().getName() + " has not answered the operator", HEALING);
+                cluster.awaitMessage("pod " + one.getMetadata().getName() + " has not answered the operator", HEALING);
                 cluster.awaitMessage(
-                        "node " + other.getMetadata().getName() + " has not answered the operator", HEALING);
+                        "pod " + other.getMetadata().getName() + " has not answered the operator", HEALING);
                 Patience.throughout(
                         Duration.ofSeconds(20),
                         "what the operator does to nodes that only it can't reach",

@@ -80,7 +80,7 @@ class NodeDrainIT {
         kubectl.run("taint", "node", "node3", "example.com/for=cache:NoSchedule");
         try {
             assertThat(cluster.awaitEvent("DrainBlocked", LIMIT))
-                    .contains("can't move away from node3", "untolerated taint");
+                    .contains("can't move off Kubernetes node node3", "untolerated taint");
             assertThat(scenario.faults().evict(cluster.member(0, true))).isFalse();
 
             cluster.patch(Map.of(

@@ -33,12 +33,12 @@ class OutOfMemoryIT {
         fill(only);
         checks.replaced(only, HEALING);
 
-        String kill = "node " + only.getMetadata().getName()
+        String kill = "pod " + only.getMetadata().getName()
                 + " ran out of memory and was killed at \\S+Z: limit \\d+ MiB, data [3-9]\\d MiB when last seen, maxmemory \\d+ MiB;"
                 + " raise resources.memory or lower maxmemory";
         assertThat(kubectl(scenario, cluster, "describe"))
                 .containsPattern("Message: +" + kill)
-                .containsPattern("all nodes were lost with their data at \\S+; the cluster comes back empty; " + kill);
+                .containsPattern("all pods were lost with their data at \\S+; the cluster comes back empty; " + kill);
         assertThat(scenario.operatorLines())
                 .filteredOn(line -> line.says("node ran out of memory and was killed"))
                 .hasSize(1);

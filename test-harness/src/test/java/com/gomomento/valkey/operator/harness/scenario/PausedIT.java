@@ -27,7 +27,7 @@ class PausedIT {
         Canaries canaries = cluster.writeCanaries();
         try (Writer writer = cluster.startWriter()) {
             cluster.patch(Map.of("shards", 5));
-            cluster.awaitMessage("moved ", LIMIT);
+            cluster.awaitMessage(" slots moved", LIMIT);
             pause(cluster);
             Patience.pause(LAST_MOVE);
             List<Integer> held = cluster.slotCounts();

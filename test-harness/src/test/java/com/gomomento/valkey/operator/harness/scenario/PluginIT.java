@@ -41,9 +41,9 @@ class PluginIT {
         scenario.check(cluster).replaced(primary, LIMIT);
         assertThat(kubectl(scenario, "valkey status shop -n"))
                 .contains("shop is Active, 2/2")
-                .containsPattern("0 +" + replica + " +primary");
+                .containsPattern("0 +" + replica + " +primary +Active +node\\d +zone-\\w +0-16383 ");
         assertThat(kubectl(scenario, "get valkeyclusters,events -n -o json | kubectl valkey explain shop -f -"))
-                .contains("FailedOver: " + replica);
+                .contains("FailedOver: pod " + replica);
         assertThat(kubectl(scenario, "valkey logs shop -n"))
                 .contains("INFO cluster formed, transitioning to Active shards=1");
 

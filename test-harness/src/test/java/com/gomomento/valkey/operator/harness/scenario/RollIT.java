@@ -78,6 +78,10 @@ class RollIT {
         }
         canaries.assertAll();
         assertThat(cluster.view().version()).isEqualTo("9.1.0");
+        assertThat(scenario.history().statuses("shop"))
+                .extracting(ClusterView::message)
+                .anyMatch(message -> message.startsWith("rolling update, 1 of 4 pods done"))
+                .noneMatch(message -> message.contains("exit code"));
     }
 
     /**

@@ -114,7 +114,7 @@ class ScaleIT {
         Canaries canaries = cluster.writeCanaries();
         try (Writer writer = cluster.startWriter()) {
             cluster.patch(Map.of("shards", 6));
-            cluster.awaitMessage("moved ", SCALING);
+            cluster.awaitMessage(" slots moved", SCALING);
             Patience.until(SCALING, "a first move", () -> cluster.view().servingShards() > 3);
             cluster.patch(Map.of("shards", 3));
             checks.settled(SCALING);

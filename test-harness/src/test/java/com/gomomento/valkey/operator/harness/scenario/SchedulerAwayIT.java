@@ -18,10 +18,8 @@ class SchedulerAwayIT {
         ValkeyClusterHandle cluster;
         try {
             cluster = scenario.cluster("shop", 1, 1);
-            ClusterView told = cluster.awaitMessage("nodes to start", Duration.ofSeconds(30));
-            assertThat(told.message())
-                    .contains("waiting for 2 of 2 nodes to start")
-                    .doesNotContain("scheduled");
+            ClusterView told = cluster.awaitMessage("pods are starting", Duration.ofSeconds(30));
+            assertThat(told.message()).contains("2 pods are starting").doesNotContain("scheduled");
             assertThat(cluster.pods())
                     .hasSize(2)
                     .allMatch(pod -> pod.getStatus().getConditions().isEmpty());

@@ -70,8 +70,7 @@ class StalledRollIT {
                 TELLING,
                 "its successor to be made as the others are",
                 () -> scenario.history().statuses(cluster.name()).stream()
-                        .anyMatch(
-                                view -> view.message().contains("lost nodes are made from what the others run with")));
+                        .anyMatch(view -> view.message().contains("lost pods are replaced with the previous spec")));
         wishMemory(scenario, "96Mi");
     }
 
@@ -93,7 +92,7 @@ class StalledRollIT {
                         .filter(view -> view.readyNodes() == 4)
                         .findFirst());
         assertThat(told.message())
-                .matches("(every copy of shard 2 was lost|no live primary is seen for 546\\d slots, shard 2).*");
+                .matches("(every copy of shard 2 was lost|no primary serves 546\\d slots of shard 2).*");
         assertThat(told.state()).isEqualTo("Updating");
         assertThat(told.slotsAssigned()).isBetween(10_922, 10_923);
         assertThat(told.servingShards()).isEqualTo(2);

@@ -107,7 +107,7 @@ class EverythingMovesIT extends RealServers {
         ValkeyServer target = servers.with("enable-module-command yes").start(release);
         form(servers.with(CounterModule.directive(folder, 2)).start(Release.V8_1), target);
         call(source(), 0, "COUNTER.ADD {b}sum 7");
-        isRefused(KEY_BY_KEY, "version 2 of the module counter", "load the same module on all nodes");
+        isRefused(KEY_BY_KEY, "version 2 of the module counter", "load the same module in all pods");
         call(target, 0, CounterModule.directive(folder, 3).replace("loadmodule", "MODULE LOAD"));
         move(KEY_BY_KEY);
         assertThat(call(target, 0, "COUNTER.ADD {b}sum 0")).isEqualTo("7");

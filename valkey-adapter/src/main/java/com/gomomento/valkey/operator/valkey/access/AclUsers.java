@@ -80,7 +80,7 @@ public final class AclUsers implements UsersPort {
                 long size = lines(list).mapToLong(String::length).sum();
                 if (excess.isPresent() || characters + size > MOST_CHARACTERS) {
                     return ServerUsers.excessive(
-                            excess.orElse("the differing users of this cluster's nodes exceed the operator's limit of "
+                            excess.orElse("the differing users of this cluster's pods exceed the operator's limit of "
                                     + (MOST_CHARACTERS >> 20) + " MiB"));
                 }
                 characters += size;

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.valkey.read;
 
+import com.gomomento.valkey.operator.core.observe.NodeReport.Fork;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import java.util.Collections;
@@ -100,7 +101,22 @@ public final class InfoText {
     Load load() throws MalformedReply {
         double input = find("instantaneous_input_kbps").isPresent() ? decimal("instantaneous_input_kbps") : 0;
         return new Load(
-                orZero("rdb_changes_since_last_save"), orZero("instantaneous_ops_per_sec"), (long) (input * KIBIBYTE));
+                orZero("rdb_changes_since_last_save"),
+                orZero("instantaneous_ops_per_sec"),
+                (long) (input * KIBIBYTE),
+                fork());
+    }
+
+    /** The progress is only for people to read. So a value that makes no sense is left out, and does not spoil the report. */
+    private Optional<Fork> fork() {
+        try {
+            return orZero("rdb_bgsave_in_progress") == 0
+                    ? Optional.empty()
+                    : Optional.of(new Fork(
+                            (int) Math.min(100, decimal("current_fork_perc")), count("rdb_current_bgsave_time_sec")));
+        } catch (MalformedReply e) {
+            return Optional.empty();
+        }
     }
 
     /** The value of {@code name}. What only refines a plan must not make a node count as unreachable, so it may be missing. */

@@ -138,7 +138,7 @@ public final class TlsFileCheck {
             require(usages.contains(SERVER_AUTH), whose + " lacks the extended key usage serverAuth");
             require(
                     usages.contains(CLIENT_AUTH),
-                    whose + " lacks the extended key usage clientAuth, with which nodes connect to each other");
+                    whose + " lacks the extended key usage clientAuth, with which the pods connect to each other");
             require(
                     own
                             || (may(certificate, CERTIFICATE_SIGNING)

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.valkey.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,17 @@ class InfoTextTest {
         assertThatThrownBy(() -> info.count("n"))
                 .isInstanceOf(MalformedReply.class)
                 .hasMessageContaining(value);
+    }
+
+    @Test
+    void theProgressOfAForkIsReadIfItMakesSense() throws MalformedReply {
+        String forks = "rdb_bgsave_in_progress:1\r\nrdb_current_bgsave_time_sec:16\r\ncurrent_fork_perc:";
+        assertThat(parse(forks + "45.70\r\n").load().fork()).contains(new NodeReport.Fork(45, 16));
+        assertThat(parse(forks + "nan\r\n").load().fork()).isEmpty();
+        assertThat(parse(forks.replace("progress:1", "progress:0") + "0.00\r\n")
+                        .load()
+                        .fork())
+                .isEmpty();
     }
 
     @ParameterizedTest

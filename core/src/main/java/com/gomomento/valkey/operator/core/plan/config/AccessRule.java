@@ -90,7 +90,7 @@ public final class AccessRule implements Rule {
             draft.because(
                     Reason.Kind.UNSUPPORTED,
                     members.size() + " of " + situation.members().size()
-                            + " nodes run with earlier users, the first is "
+                            + " pods run with earlier users, the first is "
                             + members.getFirst().name()
                             + "; this version does not reload users, only new pods get them");
         }

@@ -58,10 +58,10 @@ public final class DirectivesRule implements Rule {
                 .toList();
         long toSet = all.stream().filter(member -> !config.needsPod(member)).count();
         if (toSet > 0) {
-            draft.because(
-                    Reason.Kind.PROGRESS,
-                    "setting new directives on " + toSet + " of "
-                            + situation.members().size() + " nodes at run time");
+            int pods = situation.members().size();
+            draft.progress(
+                    Draft.Rank.OPERATION,
+                    "setting directives on running pods, " + (pods - toSet) + " of " + pods + " done");
         }
         Optional<String> lack = all.stream().anyMatch(member -> changesMemory(member, config))
                 ? MemoryFit.lack(situation)

@@ -86,7 +86,7 @@ public final class UnprovenSpec {
             draft.because(
                     Reason.Kind.BLOCKED,
                     "the new spec can't run (" + doubt.orElseThrow().why()
-                            + "), so lost nodes are made from what the others run with");
+                            + "), so lost pods are replaced with the previous spec");
         }
     }
 
@@ -117,7 +117,7 @@ public final class UnprovenSpec {
         if (pod.finished()) {
             String how = LastWords.of(pod);
             return situation.deaths().diedSoon(member)
-                    ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " ended" : how)
+                    ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " has exited" : how)
                     : Optional.empty();
         }
         return pod.trouble().flatMap(trouble -> switch (trouble) {

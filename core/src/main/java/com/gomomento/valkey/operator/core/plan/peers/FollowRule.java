@@ -55,7 +55,10 @@ public final class FollowRule implements Rule {
                         && !member.follows().equals(Optional.of(lead.liveId()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
                     Optional<String> obstacle = obstacle(member, lead, situation);
-                    draft.because(Reason.Kind.PROGRESS, member.name() + " is to follow " + lead.name(), obstacle);
+                    draft.because(
+                            Reason.Kind.PROGRESS,
+                            "pod " + member.name() + " becomes a replica of " + lead.name(),
+                            obstacle);
                     if (obstacle.isEmpty()) {
                         draft.act(new ValkeyAction.Replicate(member.name(), member.liveId(), lead.liveId()));
                     }
@@ -95,14 +98,14 @@ public final class FollowRule implements Rule {
     /** Returns whom somebody has yet to hear of, as a clause: a command that names an unknown node fails. */
     private static Optional<String> obstacle(Member member, Member lead, Situation situation) {
         if (!member.answer().orElseThrow().view().knows(lead.liveId()) || !knownToAll(lead.liveId(), situation)) {
-            return Optional.of("all nodes know " + lead.name());
+            return Optional.of("all pods know " + lead.name());
         }
         if (!knownToAll(member.liveId(), situation)) {
-            return Optional.of("all nodes know " + member.name());
+            return Optional.of("all pods know " + member.name());
         }
         return ShardMemory.obstacle(member, lead, situation)
                 .or(() -> lead.ownsSlots() && CopyRoom.isLacking(lead, situation)
-                        ? Optional.of(lead.name() + " has the memory to be copied")
+                        ? Optional.of(lead.name() + " has the memory for a full sync")
                         : Optional.empty());
     }
 

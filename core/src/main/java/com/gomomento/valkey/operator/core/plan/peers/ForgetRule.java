@@ -38,20 +38,22 @@ public final class ForgetRule implements Rule {
             Optional<NodeName> was = situation.lost(id).map(Member::name);
             String node = was.map(NodeName::value).orElse(id.value());
             if (situation.followed().contains(id)) {
-                draft.waitUntil("no replica follows " + node);
+                draft.waitUntil("no pod replicates from " + node);
                 return;
             }
             if (!situation.believedSlots(id).isEmpty()) {
-                draft.waitUntil("another node has the slots of " + node);
+                draft.waitUntil("another pod has the slots of " + node);
                 return;
             }
             if (!dead(id, lines, situation)) {
-                draft.waitUntil("it is certain that " + node + " has ended");
+                draft.waitUntil("it is certain that " + node + " has stopped");
                 return;
             }
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "forgetting " + was.map(name -> "node " + name).orElse("node " + id + ", which is no member"));
+                    "running CLUSTER FORGET for "
+                            + was.map(name -> "the removed pod " + name)
+                                    .orElse("the node id " + id + ", which no pod has"));
             for (Member teller : situation.live()) {
                 Reachable answer = teller.answer().orElseThrow();
                 if (!answer.view().lists(id)) {

@@ -89,20 +89,21 @@ public final class LostShardRule implements Rule {
 
     private static String place(NodeId id, Optional<Member> dead) {
         return dead.map(member -> "shard " + member.shard().index())
-                .orElse("the shard of node " + id + ", which no longer exists,");
+                .orElse("the shard of the node id " + id + ", which no longer exists,");
     }
 
     private static void giveUp(NodeId id, SlotSet slots, Optional<Member> dead, Situation situation, Draft draft) {
         if (!unreachable(id, situation)) {
             // Its pod may have been deleted by force while the server runs on.
             draft.because(
-                    Reason.Kind.UNSERVED, place(id, dead) + " has no primary; waiting until its peers miss it, too");
+                    Reason.Kind.UNSERVED,
+                    place(id, dead) + " has no primary; waiting until the other pods report the failure, too");
             draft.wakeWhenNoticed();
             return;
         }
-        String last = dead.map(member -> " with node " + member.name()).orElse("");
+        String last = dead.map(member -> " with pod " + member.name()).orElse("");
         String sentence = "every copy of " + place(id, dead) + " was lost" + last + ": the data of " + slots.size()
-                + " slots is gone, they come back empty";
+                + " slots is gone, and they come back empty";
         draft.because(Reason.Kind.UNSERVED, sentence);
         draft.giveUp(slots);
         String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -77,7 +78,7 @@ public final class MeetRule implements Rule {
             }
         }
         if (!joining.isEmpty()) {
-            draft.because(Reason.Kind.PROGRESS, joining.size() + " of " + live.size() + " nodes are to join");
+            draft.because(Reason.Kind.PROGRESS, "introducing " + Count.of(joining.size(), "pod") + " to the cluster");
         }
     }
 

@@ -33,11 +33,11 @@ public final class MembershipRule implements Rule {
     @Override
     public void apply(Situation situation, Draft draft) {
         if (!situation.podsCanStart()) {
-            draft.waitUntil("its ConfigMap and Secrets exist");
+            draft.waitUntil("the ConfigMap and the Secrets exist");
             return;
         }
         if (situation.creationFailure().isPresent()) {
-            draft.waitUntil("the input is corrected with which no server starts");
+            draft.waitUntil("the setting is corrected that keeps the servers from starting");
             return;
         }
         boolean waits = NewMembers.addressIsWatched(situation, draft);
@@ -77,8 +77,8 @@ public final class MembershipRule implements Rule {
         if (shard.wanted() && missing > 0) {
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "shard " + shard.id().index() + " gets its " + Count.of(missing, "missing node")
-                            + " once no replica looks for a dead primary: a new node could have its address");
+                    "shard " + shard.id().index() + " gets its " + Count.of(missing, "missing pod")
+                            + " once no replica tries to reach the dead primary, because a new pod could get its IP address");
         }
     }
 
@@ -90,13 +90,13 @@ public final class MembershipRule implements Rule {
         if (NewMembers.mustWait(shard, situation, draft)) {
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "shard " + shard.id().index() + " lacks " + Count.of(missing, "node")
-                            + "; new ones keep failing, so each further try waits longer");
+                    "shard " + shard.id().index() + " lacks " + Count.of(missing, "pod")
+                            + "; new pods keep failing, so each further try waits longer");
             return;
         }
         draft.because(
                 Reason.Kind.PROGRESS,
-                "creating " + Count.of(missing, "node") + " of shard "
+                "creating " + Count.of(missing, "pod") + " for shard "
                         + shard.id().index());
         List<Seat> vacant =
                 shard.seats().stream().filter(seat -> !seat.filled()).toList();

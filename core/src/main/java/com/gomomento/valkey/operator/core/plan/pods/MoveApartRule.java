@@ -41,7 +41,8 @@ public final class MoveApartRule implements Rule {
             draft.because(Reason.Kind.PROGRESS, move.get().why());
             return;
         }
-        draft.because(Reason.Kind.PROGRESS, move.get().why() + "; " + old.name() + " moves to another machine");
+        draft.because(
+                Reason.Kind.PROGRESS, move.get().why() + "; moving pod " + old.name() + " to another Kubernetes node");
         draft.act(NewMembers.seat(
                         situation.shardOf(old), old.ordinal(), Optional.of(old.name()), situation, new HashSet<>())
                 .avoiding(move.get().avoids()));

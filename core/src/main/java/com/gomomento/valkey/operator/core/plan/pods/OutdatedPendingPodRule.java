@@ -71,7 +71,8 @@ public final class OutdatedPendingPodRule implements Rule {
                 && Removal.unused(member, situation);
         if (pending || mute) {
             draft.because(
-                    Reason.Kind.PROGRESS, "replacing " + member.name() + ", which never came up and is out of date");
+                    Reason.Kind.PROGRESS,
+                    "replacing pod " + member.name() + ", which never started and has an outdated spec");
             draft.act(new KubernetesAction.DeletePod(pod, 0));
         }
     }

@@ -124,7 +124,7 @@ public final class RetireRule implements Rule {
         for (Seat seat : Removal.surplus(shard, situation)) {
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation);
-                draft.because(Reason.Kind.PROGRESS, "surplus replica " + victim.name() + " leaves", obstacle);
+                draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
                 if (obstacle.isEmpty()) {
                     delete(victim, GRACE_SECONDS, draft);
                 }
@@ -138,10 +138,7 @@ public final class RetireRule implements Rule {
                 Member successor = Removal.keeper(seat);
                 Optional<String> obstacle =
                         obstacle(shard, old, successor, situation).or(() -> Removal.obstacle(old, situation));
-                draft.because(
-                        Reason.Kind.PROGRESS,
-                        old.name() + " is replaced by " + successor.name() + " and leaves",
-                        obstacle);
+                draft.because(Reason.Kind.PROGRESS, "pod " + successor.name() + " replaces " + old.name(), obstacle);
                 if (obstacle.isEmpty()) {
                     old.pod()
                             .ifPresentOrElse(
@@ -156,7 +153,7 @@ public final class RetireRule implements Rule {
     private static Optional<String> obstacle(Shard shard, Member old, Member successor, Situation situation) {
         Optional<Member> serving = shard.owner().filter(owner -> owner.serves() && !owner.is(old));
         if (serving.isEmpty()) {
-            return Optional.of("another node of shard " + shard.id().index() + " is primary and serves clients");
+            return Optional.of("another pod of shard " + shard.id().index() + " is primary and serves clients");
         }
         Member owner = serving.get();
         if (!ViewAgreement.acceptedByAll(successor, owner, situation)) {
@@ -192,7 +189,7 @@ public final class RetireRule implements Rule {
             return Optional.of("another replica of " + owner.name() + " is in sync");
         }
         if (shard.filledSeats().size() < situation.spec().membersPerShard()) {
-            return Optional.of("shard " + shard.id().index() + " has all its nodes");
+            return Optional.of("shard " + shard.id().index() + " has all its pods");
         }
         return able.stream()
                 .filter(member -> !ViewAgreement.acceptedByAll(member, owner, situation))
@@ -208,7 +205,7 @@ public final class RetireRule implements Rule {
         Optional<String> obstacle = obstacle(shard, situation);
         draft.because(
                 Reason.Kind.PROGRESS,
-                "shard " + shard.id().index() + " leaves with " + Count.of(standing.size(), "node"),
+                "removing shard " + shard.id().index() + " and its " + Count.of(standing.size(), "pod"),
                 obstacle);
         if (obstacle.isEmpty()) {
             // Replicas first. If their primary went before them, they would be judged anew.
@@ -243,6 +240,6 @@ public final class RetireRule implements Rule {
                                         .anyMatch(one -> one.nodeId().equals(Optional.of(id))))
                                 .isPresent())
                 .findFirst()
-                .map(member -> member.name() + " of another shard no longer follows it");
+                .map(member -> member.name() + " of another shard no longer replicates from it");
     }
 }

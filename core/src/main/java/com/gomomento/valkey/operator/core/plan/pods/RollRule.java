@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
@@ -53,20 +54,20 @@ public final class RollRule implements Rule {
                 .filter(member -> situation.shardOf(member).wanted() && !outdated(member, situation))
                 .count();
         String progress = drain(outdated, situation)
-                .orElse(Math.max(0, Math.min(current, all - outdated.size())) + " of " + all
-                        + " nodes have the image, configuration and placement of the spec");
+                .orElse("rolling update, " + Math.max(0, Math.min(current, all - outdated.size())) + " of "
+                        + Count.of(all, "pod") + " done");
         Optional<Shard> replacing = situation.shards().values().stream()
                 .filter(shard -> shard.wanted() && shard.isReplacing())
                 .findFirst();
         if (replacing.isPresent()) {
             // The rules that end a replacement tell users what it waits for.
-            draft.because(Reason.Kind.PROGRESS, progress);
+            draft.progress(Draft.Rank.OPERATION, progress);
             draft.waitUntil(replacing.get().replaced().getFirst().name() + " has been replaced");
             return;
         }
         Optional<String> obstacle = obstacle(situation, draft).or(() -> replaceNext(situation, draft));
-        draft.because(
-                Reason.Kind.PROGRESS, progress + (obstacle.isPresent() ? "; the next one is replaced" : ""), obstacle);
+        draft.progress(
+                Draft.Rank.OPERATION, progress + (obstacle.isPresent() ? "; the next pod is replaced" : ""), obstacle);
     }
 
     private static Optional<String> drain(List<Member> outdated, Situation situation) {
@@ -74,7 +75,7 @@ public final class RollRule implements Rule {
                 .flatMap(member -> situation
                         .inputs()
                         .notice(member)
-                        .map(taint -> member.name() + " moves away from "
+                        .map(taint -> "moving pod " + member.name() + " off Kubernetes node "
                                 + member.machine().orElseThrow()
                                 + (taint.equals(Machine.Taint.CORDON)
                                         ? ", which is cordoned"
@@ -97,11 +98,11 @@ public final class RollRule implements Rule {
             return evicting;
         }
         if (!situation.podsCanStart()) {
-            return Optional.of("its ConfigMap and Secrets exist");
+            return Optional.of("the ConfigMap and the Secrets exist");
         }
 
         return NewMembers.addressIsWatched(situation, draft)
-                ? Optional.of("no replica looks for a dead primary")
+                ? Optional.of("no replica tries to reach a dead primary any more")
                 : Optional.empty();
     }
 
@@ -121,7 +122,7 @@ public final class RollRule implements Rule {
             Optional<String> obstacle = ViewAgreement.obstacle(shard, next, situation);
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
-                    return Optional.of("the pause after the last death in shard "
+                    return Optional.of("the back-off after the last crash in shard "
                             + shard.id().index() + " is over");
                 }
                 replace(shard, next.get(), situation, draft);
@@ -151,9 +152,9 @@ public final class RollRule implements Rule {
 
     private static void replace(Shard shard, Member old, Situation situation, Draft draft) {
         String why = InPlaceResize.refusal(old, situation)
-                .map(words -> " because its pod can't be resized (" + words + ")")
+                .map(words -> ", which can't be resized (" + words + ")")
                 .orElse("");
-        draft.because(Reason.Kind.PROGRESS, "replacing " + old.name() + why + ", the new node comes first");
+        draft.because(Reason.Kind.PROGRESS, "creating a replacement for pod " + old.name() + why);
         draft.act(NewMembers.seat(shard, old.ordinal(), Optional.of(old.name()), situation, new HashSet<>()));
     }
 
@@ -166,7 +167,7 @@ public final class RollRule implements Rule {
                     "version of the ValkeyImage is " + situation.spec().server().version()
                             + ", and the primary of shard "
                             + first.getKey().index() + " runs " + runs
-                            + "; an older server can't read what a newer one holds, allowed is " + runs.major()
+                            + "; an older server can't read the data of a newer one, allowed is " + runs.major()
                             + ".0.0 or newer");
         });
     }

@@ -40,7 +40,7 @@ public final class SharedObjectsRule implements Rule {
         });
 
         if (!situation.podsCanStart() || !view.servicePresent()) {
-            draft.because(Reason.Kind.PROGRESS, "creating Service, ConfigMap and Secrets");
+            draft.because(Reason.Kind.PROGRESS, "creating the Service, the ConfigMap and the Secrets");
         }
     }
 }

@@ -61,7 +61,7 @@ public final class UnreachableMemberRule implements Rule {
             giveUpBlank(member, situation, draft);
             Instant since = situation.missing().silentSince(member);
             if (since.plus(PATIENCE).isAfter(situation.now())) {
-                draft.waitUntil(member.name() + " has been silent for " + PATIENCE.toSeconds() + " s");
+                draft.waitUntil(member.name() + " has not answered for " + PATIENCE.toSeconds() + " s");
                 draft.wakeBy(since.plus(PATIENCE));
                 continue;
             }
@@ -71,11 +71,11 @@ public final class UnreachableMemberRule implements Rule {
                 PodView pod = member.pod().orElseThrow();
                 draft.because(
                         Reason.Kind.REPLACING,
-                        "replacing node " + member.name() + ", which neither the operator nor its peers can reach");
+                        "replacing pod " + member.name() + ", which neither the operator nor the other pods can reach");
                 draft.act(new KubernetesAction.DeletePod(pod, GRACE_SECONDS));
             } else {
                 draft.waitUntil("most primaries call " + member.name()
-                        + " failed and others have all it held, or Kubernetes says that its pod has ended");
+                        + " failed and other pods have all its data, or Kubernetes reports that it has stopped");
             }
         }
     }
@@ -89,7 +89,7 @@ public final class UnreachableMemberRule implements Rule {
         if (due.isAfter(situation.now())) {
             draft.wakeBy(due);
         } else {
-            draft.because(Reason.Kind.REPLACING, "replacing node " + member.name() + ", which has fallen silent");
+            draft.because(Reason.Kind.REPLACING, "replacing pod " + member.name() + ", which has stopped answering");
             draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), GRACE_SECONDS));
         }
     }
@@ -134,7 +134,7 @@ public final class UnreachableMemberRule implements Rule {
         if (due.isAfter(situation.now())) {
             draft.wakeBy(due);
         } else if (Removal.isUnknownAndUnneeded(member, situation) && !isMet(member, situation)) {
-            draft.because(Reason.Kind.REPLACING, "replacing pod " + pod.name() + ", which nobody has ever reached");
+            draft.because(Reason.Kind.REPLACING, "replacing pod " + pod.name() + ", which has never answered");
             draft.act(new KubernetesAction.DeletePod(pod, 0));
         }
     }

@@ -56,8 +56,8 @@ public final class FailedHandovers {
                         || situation.ledger().setbacks().containsKey(circumstances(primary, situation)))) {
             draft.because(
                     Reason.Kind.REFUSED,
-                    "primary " + primary.name() + " could not hand over, " + count
-                            + " times in a row, and each try stops its writes; the operator tries again when the load or the spec changes,"
+                    "the planned failover from primary " + primary.name() + " has failed " + count
+                            + " times in a row, and each try pauses its writes; the operator tries again when the load or the spec changes,"
                             + " or if you delete the pod of a replica");
             return true;
         }
@@ -65,8 +65,8 @@ public final class FailedHandovers {
         Instant due = last.get().noticedAt().plus(Backoff.after(count, first, MAX_DELAY));
         draft.because(
                 Reason.Kind.REFUSED,
-                "primary " + primary.name() + " could not hand over, " + count
-                        + (count == 1 ? " time" : " times in a row") + "; each try stops its writes for some seconds,"
+                "the planned failover from primary " + primary.name() + " has failed " + count
+                        + (count == 1 ? " time" : " times in a row") + "; each try pauses its writes for some seconds,"
                         + " so the next one is not before " + due.truncatedTo(ChronoUnit.SECONDS));
         if (due.isAfter(situation.now())) {
             draft.wakeBy(due);

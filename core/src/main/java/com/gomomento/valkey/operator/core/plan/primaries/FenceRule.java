@@ -38,14 +38,15 @@ public final class FenceRule implements Rule {
             }
             // A Ready primary may serve clients that the operator does not see, even if it seems to hang.
             if (member.vouchedFor()) {
-                draft.waitUntil("Kubernetes no longer calls " + member.name() + " Ready, as it may serve clients");
+                draft.waitUntil(
+                        "Kubernetes no longer calls " + member.name() + " Ready, because it may still serve clients");
                 tellIfStuck(member, situation, draft);
                 continue;
             }
             Instant due = situation.missing().silentSince(member).plus(UnreachablePrimary.PATIENCE);
             if (due.isAfter(situation.now())) {
                 draft.waitUntil(
-                        member.name() + " has been silent for " + UnreachablePrimary.PATIENCE.toSeconds() + " s");
+                        member.name() + " has not answered for " + UnreachablePrimary.PATIENCE.toSeconds() + " s");
                 draft.wakeBy(due);
                 continue;
             }

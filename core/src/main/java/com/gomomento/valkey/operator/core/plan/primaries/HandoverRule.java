@@ -52,7 +52,10 @@ public final class HandoverRule implements Rule {
         Optional<Member> heir = heir(shard, owner, keeper, situation);
         Member next = heir.orElse(keeper);
         Optional<String> obstacle = obstacle(shard, owner, keeper, heir, situation);
-        draft.because(Reason.Kind.PROGRESS, "primary " + owner.name() + " hands over to " + next.name(), obstacle);
+        draft.because(
+                Reason.Kind.PROGRESS,
+                "pod " + next.name() + " becomes the primary in place of " + owner.name(),
+                obstacle);
         if (obstacle.isEmpty() && !FailedHandovers.mustWait(owner, situation, draft)) {
             draft.wakeWithin(POLL);
             draft.disrupt(new ValkeyAction.Failover(

@@ -52,8 +52,9 @@ public final class MisplacedPrimaryRule implements Rule {
                     : obstacle(stray, situation, draft);
             draft.because(
                     Reason.Kind.PROGRESS,
-                    stray.name() + " leads shard " + own.getFirst().shard().index()
-                            + " and was not made for it; it hands over",
+                    "pod " + stray.name() + " is the primary of shard "
+                            + own.getFirst().shard().index()
+                            + ", but belongs to another shard; a replica becomes the primary",
                     obstacle);
             if (heir.isPresent() && obstacle.isEmpty() && !FailedHandovers.mustWait(stray, situation, draft)) {
                 draft.disrupt(new ValkeyAction.Failover(
@@ -94,8 +95,8 @@ public final class MisplacedPrimaryRule implements Rule {
         Member last = shard.live().getLast();
         draft.because(
                 Reason.Kind.PROGRESS,
-                "all nodes of shard " + shard.id().index() + " copy other shards; " + last.name()
-                        + " is replaced by a node that can lead it");
+                "all pods of shard " + shard.id().index() + " replicate other shards; " + last.name()
+                        + " is replaced by a pod that can be its primary");
         draft.disrupt(new KubernetesAction.DeletePod(last.pod().orElseThrow(), GRACE_SECONDS));
     }
 }

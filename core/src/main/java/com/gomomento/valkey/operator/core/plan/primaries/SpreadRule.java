@@ -41,9 +41,9 @@ public final class SpreadRule implements Rule {
                 .ifPresent(fullest -> step(fullest, crowding, situation).ifPresent(step -> {
                     draft.because(
                             Reason.Kind.PROGRESS,
-                            crowding.primariesOn(fullest) + "; "
-                                    + step.owner().name() + " hands over to "
-                                    + step.heir().name());
+                            crowding.primariesOn(fullest) + "; pod "
+                                    + step.heir().name() + " becomes the primary in place of "
+                                    + step.owner().name());
                     if (!FailedHandovers.mustWait(step.owner(), situation, draft)) {
                         draft.disrupt(new ValkeyAction.Failover(
                                 step.heir().name(),

@@ -85,7 +85,7 @@ public final class TakeoverRule implements Rule {
         orphan.filter(_ -> !betterMayReturn(shard, Instant.MIN, situation)).ifPresent(member -> {
             draft.because(
                     Reason.Kind.PROGRESS,
-                    member.name() + " follows a dead node without slots; it becomes the primary of shard "
+                    member.name() + " replicates from a dead primary without slots; it becomes the primary of shard "
                             + shard.id().index());
             draft.act(new ValkeyAction.Failover(
                     member.name(),
@@ -104,12 +104,12 @@ public final class TakeoverRule implements Rule {
         Optional<Member> beyond = siblingBeyondACut(shard, best);
         String why;
         if (misled) {
-            why = "another node has the address of the last one, so replicas would copy that node";
+            why = "another server has the old primary's IP address, so the replicas would copy its data";
         } else if (forbidden) {
             why = "cluster-replica-no-failover keeps its replicas from being elected";
         } else {
             why = stale
-                    ? "its replicas were without one for too long to be elected"
+                    ? "its replicas have been disconnected for too long to be elected"
                     : "too few primaries are left to elect one";
         }
         if (mayBeAlive(primary, best, situation) || (!stale && electable(best, situation))) {
@@ -119,14 +119,14 @@ public final class TakeoverRule implements Rule {
                 draft.because(
                         Reason.Kind.UNSERVED,
                         "shard " + shard.id().index()
-                                + " has no primary and too few others are within reach to elect one;"
+                                + " has no primary and too few other primaries are reachable to elect one;"
                                 + " waiting until they answer or Kubernetes says that their pods are gone");
             }
         } else if (betterMayReturn(shard, situation.missing().missedSince(primary), situation)) {
             draft.because(
                     Reason.Kind.UNSERVED,
                     "shard " + shard.id().index() + " has no primary and " + why
-                            + "; waiting a moment for a replica that may hold more");
+                            + "; waiting a moment for a replica that may have newer data");
             draft.wakeWhenNoticed();
         } else if (beyond.isPresent()) {
             draft.because(
@@ -167,7 +167,8 @@ public final class TakeoverRule implements Rule {
         int index = shard.id().index();
         draft.because(
                 Reason.Kind.UNSERVED,
-                "shard " + index + " has no primary, waiting for the election of one of its " + replicas + " replicas");
+                "shard " + index + " has no primary; waiting for the election of "
+                        + (replicas == 1 ? "its replica" : "one of its " + replicas + " replicas"));
         draft.tellOnce(
                 "shard " + index,
                 "waiting",

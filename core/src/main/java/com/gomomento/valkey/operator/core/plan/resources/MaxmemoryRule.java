@@ -92,6 +92,6 @@ public final class MaxmemoryRule implements Rule {
                 Reason.Kind.BLOCKED,
                 "pod " + member.name() + " has a memory limit of " + MemoryFit.mebibytes(limit)
                         + ", which is too small for the data of " + owner.name()
-                        + ", so it gets no copy; raise resources.memory, or change what sets its limit and delete the pod");
+                        + ", so it gets no full sync; raise resources.memory, or change what sets its limit and delete the pod");
     }
 }

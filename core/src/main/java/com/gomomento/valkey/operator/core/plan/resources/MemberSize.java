@@ -86,7 +86,7 @@ final class MemberSize {
         if (resources
                 .map(made -> !made.limitsBoth() && pod.sizing().isEmpty())
                 .orElse(pod.annotations().containsKey(Markers.ADOPTED))) {
-            return Optional.of("only pods that this operator made with both cpu and memory are resized");
+            return Optional.of("the operator resizes only pods that it created with limits for both cpu and memory");
         }
         return pod.sizing().isEmpty()
                 ? Optional.of("this Kubernetes can't resize a running pod")
@@ -160,7 +160,7 @@ final class MemberSize {
                     "the kubelet could not resize pod " + pod.name() + " yet (" + words
                             + "); if that lasts, the operator replaces the pod");
         } else if (situation.isStuck()) {
-            draft.because(Reason.Kind.PROGRESS, "a pod gets its new size", Optional.of(obstacle));
+            draft.because(Reason.Kind.PROGRESS, "a pod is resized", Optional.of(obstacle));
         } else {
             draft.waitUntil(obstacle);
         }

@@ -49,10 +49,12 @@ public final class ResizeRule implements Rule {
                 : List.of();
         Optional<String> lack = declared ? MemoryFit.lack(situation) : Optional.empty();
         if (!changing.isEmpty()) {
-            draft.because(
-                    lack.isPresent() ? Reason.Kind.BLOCKED : Reason.Kind.PROGRESS,
-                    lack.orElseGet(() -> "giving " + changing.size() + " of "
-                            + situation.members().size() + " nodes the CPU and memory of the spec while they run"));
+            int pods = situation.members().size();
+            lack.ifPresentOrElse(
+                    words -> draft.because(Reason.Kind.BLOCKED, words),
+                    () -> draft.progress(
+                            Draft.Rank.OPERATION,
+                            "resizing pods in place, " + (pods - changing.size()) + " of " + pods + " done"));
         }
         boolean fits = declared && lack.isEmpty();
         for (Member member : situation.live()) {
@@ -146,7 +148,7 @@ public final class ResizeRule implements Rule {
         refusal.ifPresent(why -> draft.because(
                 Reason.Kind.BLOCKED,
                 member.name() + " lacks " + mebibytes(CopyRoom.needed(member, situation) - limit)
-                        + " to be copied under the present load, and its pod can't have more for the time of the copy ("
+                        + " of memory for a full sync under the present load, and its pod can't be given more ("
                         + why
                         + "); raise resources.memory, lower maxmemory, or wait for fewer writes"));
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -36,6 +37,7 @@ public final class Draft {
     private final Instant now;
     private final List<Action> actions = new ArrayList<>();
     private final SortedSet<Reason> reasons = new TreeSet<>();
+    private final Map<Reason, Rank> progress = new LinkedHashMap<>();
     private final List<Journal.Entry> events = new ArrayList<>();
     private final SortedMap<String, String> said;
     private final Set<NodeName> deletedRecords = new HashSet<>();
@@ -46,11 +48,22 @@ public final class Draft {
     private final Attribution attribution = new Attribution("Planner");
     private SlotSet givenUp = SlotSet.EMPTY;
     private OptionalInt slotsToMove = OptionalInt.empty();
+    private Optional<String> flowing = Optional.empty();
     private boolean slotsWaitForPods;
     private boolean othersMoveSlots;
     private boolean disrupts;
-    private String disruption = "the fail-over before";
+    private String disruption = "the previous failover";
     private Instant wakeAt;
+
+    /** Where a reason of the kind {@code PROGRESS} stands in the status message. */
+    public enum Rank {
+        /** What is being done and how far it is, such as a rolling update. It comes first. */
+        OPERATION,
+        /** What happens to one pod or shard. The rules tell these in the order in which they depend on each other. */
+        STEP,
+        /** True during almost every change, so it is shown only if no step is. */
+        ASIDE
+    }
 
     public Draft(ClusterKey cluster, Ledger ledger, Instant now, Duration atMost) {
         this.cluster = cluster;
@@ -67,7 +80,9 @@ public final class Draft {
     public void act(Action action) {
         Optional<NodeName> unready = receiver(action).filter(keptEmpty::contains);
         if (unready.isPresent()) {
-            because(Reason.Kind.PROGRESS, unready.get() + " gets slots once its maxmemory fits its memory limit");
+            because(
+                    Reason.Kind.PROGRESS,
+                    "pod " + unready.get() + " gets slots once its maxmemory fits its memory limit");
             return;
         }
         Instant shows = ledger.pending().get(action.key());
@@ -180,6 +195,15 @@ public final class Draft {
         slotsToMove = OptionalInt.of(slots);
     }
 
+    /** Notes that slots are on their way now. {@code operation} is the text to which the time that is left belongs. */
+    public void slotsFlow(String operation) {
+        flowing = Optional.of(operation);
+    }
+
+    public Optional<String> flowingSlots() {
+        return flowing;
+    }
+
     /** Notes that slots move although this operator would leave them where they are. Another one may have begun it. */
     public void othersMoveSlots() {
         othersMoveSlots = true;
@@ -219,17 +243,43 @@ public final class Draft {
         Reason reason = new Reason(kind, text);
         reasons.add(reason);
         attribution.tells(reason);
+        if (kind == Reason.Kind.PROGRESS) {
+            progress.putIfAbsent(reason, Rank.STEP);
+        }
+    }
+
+    /** Tells users about ordinary progress. */
+    public void progress(Rank rank, String text) {
+        progress(rank, text, Optional.empty());
+    }
+
+    /** Tells users about ordinary progress, and what it waits for. */
+    public void progress(Rank rank, String next, Optional<String> obstacle) {
+        progress.put(new Reason(Reason.Kind.PROGRESS, once(next, obstacle)), rank);
+        because(Reason.Kind.PROGRESS, next, obstacle);
+    }
+
+    /** Returns the texts of this rank, in the order in which they were told. */
+    public List<String> progress(Rank rank) {
+        return progress.entrySet().stream()
+                .filter(told -> told.getValue() == rank)
+                .map(told -> told.getKey().text())
+                .toList();
     }
 
     /**
      * Tells users what happens next, and what it waits for.
      *
-     * @param next what happens, such as {@code primary a hands over to b}
-     * @param obstacle what has to come first, such as {@code b is in sync}; empty if nothing does
+     * @param next what happens, such as {@code removing pod a}
+     * @param obstacle what has to come first, such as {@code pod b is in sync}; empty if nothing does
      */
     public void because(Reason.Kind kind, String next, Optional<String> obstacle) {
         obstacle.ifPresent(this::waitUntil);
-        because(kind, next + obstacle.map(condition -> " once " + condition).orElse(""));
+        because(kind, once(next, obstacle));
+    }
+
+    private static String once(String next, Optional<String> obstacle) {
+        return next + obstacle.map(condition -> " once " + condition).orElse("");
     }
 
     /** Notes for the explanation why the rule that speaks holds back. Users are not told. */

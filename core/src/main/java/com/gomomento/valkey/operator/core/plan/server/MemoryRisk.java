@@ -50,7 +50,7 @@ public final class MemoryRisk {
                 .map(text -> "maxmemory is " + text + " in a container of " + resources.memory()
                         + (isDeadly(spec)
                                 ? ", so the kernel kills each server as soon as it is full"
-                                : ", so a full server lacks memory while a replica copies its data")
+                                : ", so a full server lacks memory during a full sync")
                         + "; lower maxmemory to " + MemorySize.inMegabytes(safe) + " or raise resources.memory");
     }
 

@@ -30,7 +30,7 @@ public final class BootstrapFailure {
         }
         PodView first = ended.getFirst();
         PodView.Exit exit = first.exit().orElseThrow();
-        return Optional.of("the server ends at every start with this input; pod " + first.name() + ": "
+        return Optional.of("the server crashes at every start with this configuration; pod " + first.name() + ": "
                 + exit.reason()
                 + exit.exitCode().map(code -> ", exit code " + code).orElse("")
                 + ": "

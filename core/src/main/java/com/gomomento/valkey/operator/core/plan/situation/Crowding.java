@@ -66,7 +66,7 @@ public final class Crowding {
 
     /** Says how many primaries a machine has. */
     public String primariesOn(String machine) {
-        return primaries.get(machine) + " of " + all + " primaries run on " + machine;
+        return primaries.get(machine) + " of " + all + " primaries run on Kubernetes node " + machine;
     }
 
     /** Says which machine the cluster depends on; empty if it can lose any one. */
@@ -81,7 +81,7 @@ public final class Crowding {
     }
 
     private static String copiesOf(Shard shard) {
-        return "all copies of shard " + shard.id().index() + " are on "
+        return "all pods of shard " + shard.id().index() + " run on Kubernetes node "
                 + machines(shard.live().stream()).first();
     }
 

@@ -30,8 +30,8 @@ public final class MemoryFit {
                 if (outgrows(memory, room) && !willEvict(member, situation.spec()) && !getsMore(member, situation)) {
                     return Optional.of(
                             member.name() + " holds " + mebibytes(memory.usedBytes())
-                                    + ", and new nodes would have room for " + mebibytes(room)
-                                    + "; no node is replaced until the data fits: raise resources.memory or maxmemory, or add shards");
+                                    + ", and new pods would have room for " + mebibytes(room)
+                                    + "; no pod is replaced until the data fits: raise resources.memory or maxmemory, or add shards");
                 }
             }
         }
@@ -98,7 +98,7 @@ public final class MemoryFit {
                 .filter(member ->
                         outgrows(member.answer().orElseThrow().memory(), room) && !getsMore(member, situation))
                 .findFirst()
-                .map(member -> member.name() + " holds no more than new nodes may");
+                .map(member -> member.name() + " has evicted enough keys to fit into the new pods");
     }
 
     private static String policy(ClusterSpec spec) {

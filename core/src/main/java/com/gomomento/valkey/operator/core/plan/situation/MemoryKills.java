@@ -50,7 +50,7 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
     public record Kill(NodeName node, Instant at, String facts) {
 
         private String sentence() {
-            return "node " + node + KILLED + at + (facts.isEmpty() ? "" : ": " + facts);
+            return "pod " + node + KILLED + at + (facts.isEmpty() ? "" : ": " + facts);
         }
     }
 

@@ -104,10 +104,10 @@ public final class Removal {
             return Optional.of(Situation.QUORUM);
         }
         if (hasSlots(member, situation)) {
-            return Optional.of("no other node believes that " + member.name() + " has slots");
+            return Optional.of("no other pod believes that " + member.name() + " has slots");
         }
         return member.nodeId().filter(situation.followed()::contains).isPresent()
-                ? Optional.of("no replica follows " + member.name())
+                ? Optional.of("no pod replicates from " + member.name())
                 : Optional.empty();
     }
 

@@ -71,7 +71,7 @@ public record Situation(
     public static final String QUORUM = "most primaries answer and serve clients";
 
     /** What a cluster lacks while slots are on the move. */
-    public static final String NO_MOVES = "no slots are on the move";
+    public static final String NO_MOVES = "no slots are being migrated";
 
     /** If something differs from the spec for longer than this, time alone won't settle it. */
     private static final Duration SETTLING = Duration.ofSeconds(30);

@@ -49,7 +49,7 @@ public final class ViewAgreement {
         }
         for (MemberBelief belief : view.beliefs().all()) {
             if (!situation.standingById().containsKey(belief.id()) && !isRemnant(belief.id(), situation)) {
-                return Optional.of(teller.name() + " still lists node " + belief.id() + ", which is no member");
+                return Optional.of(teller.name() + " still lists the node id " + belief.id() + ", which no pod has");
             }
         }
         return Optional.empty();
@@ -68,7 +68,8 @@ public final class ViewAgreement {
             return Optional.of(teller.name() + " does not see " + subject.name() + " as a " + role.word() + " yet");
         }
         if (!belief.primary().equals(self.primary())) {
-            return Optional.of(teller.name() + " does not see which primary " + subject.name() + " follows yet");
+            return Optional.of(
+                    teller.name() + " does not see which primary " + subject.name() + " replicates from yet");
         }
         if (!belief.slots().equals(self.slots())) {
             return Optional.of(teller.name() + " does not see the slots of " + subject.name() + " yet");
@@ -144,7 +145,7 @@ public final class ViewAgreement {
             return dispute;
         }
         if (shard.filledSeats().size() < situation.spec().membersPerShard()) {
-            return Optional.of("shard " + shard.id().index() + " has all its nodes");
+            return Optional.of("shard " + shard.id().index() + " has all its pods");
         }
         return shard.filledSeats().stream()
                 .flatMap(seat -> notAccepted(seat, leaving, lead, situation).stream())
@@ -156,7 +157,7 @@ public final class ViewAgreement {
     public static Optional<String> slotsObstacle(Member member, Situation situation) {
         return slotsAgreed(member, situation)
                 ? Optional.empty()
-                : Optional.of("all nodes agree on the slots of " + member.name());
+                : Optional.of("all pods agree on the slots of " + member.name());
     }
 
     /** Returns a member of this seat that the others do not accept in its place, if there is one. */
@@ -182,7 +183,7 @@ public final class ViewAgreement {
             return member.name() + " answers";
         }
         return member.is(lead) || member.inSync()
-                ? "all nodes know " + member.name() + " as a "
+                ? "all pods know " + member.name() + " as a "
                         + (member.is(lead) ? "primary" : "replica of " + lead.name())
                 : member.name() + " is in sync";
     }

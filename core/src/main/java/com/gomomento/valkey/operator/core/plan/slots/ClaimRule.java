@@ -72,18 +72,21 @@ public final class ClaimRule implements Rule {
         if (!situation.formed()) {
             if (situation.shards().values().stream()
                     .anyMatch(shard -> !Removal.surplusAtFirst(shard, situation).isEmpty())) {
-                draft.waitUntil("surplus nodes are gone");
+                draft.waitUntil("surplus pods are gone");
                 return;
             }
-            draft.because(Reason.Kind.PROGRESS, "every node runs, assigning slots");
+            draft.because(Reason.Kind.PROGRESS, "assigning the slots");
             draft.act(new KubernetesAction.MarkFormed());
             return;
         }
         if (situation.hasBeenActive()) {
             tellLoss(free, situation, draft);
+            draft.because(
+                    Reason.Kind.UNSERVED,
+                    free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
+        } else {
+            draft.because(Reason.Kind.PROGRESS, "assigning the slots");
         }
-        draft.because(
-                Reason.Kind.UNSERVED, free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
         claim(situation, draft, free);
     }
 
@@ -94,8 +97,8 @@ public final class ClaimRule implements Rule {
         Instant since =
                 situation.ledger().unsettledSince().orElse(situation.now()).truncatedTo(ChronoUnit.SECONDS);
         String sentence = all
-                ? "all nodes were lost with their data at " + since + "; the cluster comes back empty"
-                : free.size() + " slots have no owner left since " + since + ", their data is gone";
+                ? "all pods were lost with their data at " + since + "; the cluster comes back empty"
+                : free.size() + " slots have no owner left since " + since + ", and their data is gone";
         // The status has told of slots that LostShardRule gave up, before they became free.
         if (!free.minus(situation.ledger().givenUp()).isEmpty()) {
             draft.because(Reason.Kind.UNSERVED, sentence);
@@ -189,7 +192,7 @@ public final class ClaimRule implements Rule {
         return situation.shards().values().stream()
                 .filter(shard -> shard.wanted() && !heard(shard, situation))
                 .findFirst()
-                .map(shard -> "the nodes of shard " + shard.id().index() + " answer");
+                .map(shard -> "the pods of shard " + shard.id().index() + " answer");
     }
 
     private static boolean heard(Shard shard, Situation situation) {

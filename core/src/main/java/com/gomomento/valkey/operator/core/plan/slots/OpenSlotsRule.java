@@ -68,7 +68,8 @@ public final class OpenSlotsRule implements Rule {
             move(source, target.get(), slots, situation, draft);
         } else if (gone(peer, situation)) {
             draft.because(
-                    Reason.Kind.PROGRESS, source.name() + " keeps " + slots.size() + " slots whose receiver is dead");
+                    Reason.Kind.PROGRESS,
+                    source.name() + " keeps " + slots.size() + " slots whose migration target is dead");
             draft.act(new ValkeyAction.CloseSlots(source.name(), source.liveId(), slots, peer));
         }
     }

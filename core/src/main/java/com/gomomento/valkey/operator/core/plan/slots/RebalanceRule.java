@@ -92,17 +92,20 @@ public final class RebalanceRule implements Rule {
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = String.format(
                 Locale.ROOT,
-                "moved %,d of %,d slots for %s",
+                "resharding to %s, %,d of %,d slots moved",
+                Count.of(situation.spec().shards(), "shard"),
                 total - remaining,
-                total,
-                Count.of(situation.spec().shards(), "shard"));
+                total);
         if (underWay || obstacle.isEmpty()) {
-            draft.because(Reason.Kind.PROGRESS, progress);
+            draft.progress(Draft.Rank.OPERATION, progress);
         } else {
-            draft.because(Reason.Kind.PROGRESS, progress + "; the next move begins", obstacle);
+            draft.progress(Draft.Rank.OPERATION, progress + "; the next slots move", obstacle);
         }
         // Slots that are open but don't move wait for a person.
         boolean flowing = draft.beginsMove() || underWay(situation) > 0;
+        if (flowing) {
+            draft.slotsFlow(progress);
+        }
         draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
     }
 
@@ -198,13 +201,12 @@ public final class RebalanceRule implements Rule {
             draft.because(
                     Reason.Kind.BLOCKED,
                     "the last slots of " + source.name()
-                            + " stay there until an owner of slots that does not serve is back"
-                            + " or replaced: without its vote the others would stop serving");
+                            + " stay there until a primary that is down is back or replaced, because the other primaries would lose their majority");
             return Optional.empty();
         }
         if (method == Method.ATOMIC && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
             draft.copiesFrom(source);
-            return Optional.of(source.name() + " has the memory to be copied");
+            return Optional.of(source.name() + " has the memory for a full sync");
         }
         begin(
                 method == Method.ATOMIC
@@ -235,7 +237,7 @@ public final class RebalanceRule implements Rule {
             SlotHolder from, SlotHolder to, Member source, Member target, Situation situation, Set<NodeId> busy) {
         for (Member end : List.of(source, target)) {
             if (busy.contains(end.liveId())) {
-                return Optional.of("the move before it on " + end.name() + " is over");
+                return Optional.of("the previous migration on " + end.name() + " is over");
             }
             if (!end.serves()) {
                 return Optional.of(end.name() + " serves clients");
@@ -252,20 +254,20 @@ public final class RebalanceRule implements Rule {
             return Optional.of(target.name() + ", whose pod is gone, has been replaced");
         }
         if (older(target, source)) {
-            return Optional.of(target.name() + " runs a release that can read the data of " + source.name());
+            return Optional.of(target.name() + " runs a version that can read the data of " + source.name());
         }
         if (!Guards.knowsEpoch(target.answer().orElseThrow(), source.answer().orElseThrow())) {
             return Optional.of(target.name() + " has heard of the latest change of slots");
         }
         for (SlotHolder end : List.of(from, to)) {
             if (handsOver(end.shard(), from, situation)) {
-                return Optional.of("shard " + end.shard().id().index() + " has replaced its outdated node");
+                return Optional.of("shard " + end.shard().id().index() + " has replaced its outdated pod");
             }
         }
         return Stream.of(source, target)
                 .filter(end -> !ready(end, situation))
                 .findFirst()
-                .map(end -> "all nodes agree on the slots of " + end.name());
+                .map(end -> "all pods agree on the slots of " + end.name());
     }
 
     /**

@@ -35,10 +35,11 @@ public final class Advice {
                 .ifPresent(sentences::add);
         if (!server.resources().limitsMemory() && !allHaveLimits(situation)) {
             sentences.add(
-                    "resources.memory is not set, so a machine that runs out of memory evicts these pods first, with their data");
+                    "resources.memory is not set, so a Kubernetes node that runs out of memory evicts these pods first, with their data");
         }
         if (ServerConfig.maxmemory(situation.spec()) == Long.MAX_VALUE && !allHaveLimits(situation)) {
-            sentences.add("without maxmemory, no key is evicted and autoscaling rests");
+            sentences.add(
+                    "maxmemory is not set, so Valkey evicts no keys and autoscaling is suspended; set resources.memory or maxmemory");
         }
         if (Syntax.isUntested(server.version())) {
             sentences.add(
@@ -52,7 +53,7 @@ public final class Advice {
                 .forEach(name -> sentences.add(name + " has no effect in Valkey"));
         if (situation.declaration().requests().containsKey(Markers.UNDO_ADOPTION)) {
             sentences.add(
-                    "the adoption is undone only if the cluster is not paused, no node was replaced, and those of v0.6 all answer and own all slots");
+                    "the adoption can be undone only if the cluster is not paused, no pod has been replaced, and the pods of v0.6 all answer and own all slots");
         }
         String restart = situation.declaration().requests().get(ClusterDeclaration.RESTART);
         if (restart != null && situation.declaration().restartAt().isEmpty()) {

@@ -40,7 +40,7 @@ final class CertificateExpiry {
                     true,
                     "Expired",
                     "the certificate in use expired at " + expiry
-                            + ", so clients and nodes can't connect; put a renewed one into the Secret");
+                            + ", so clients and pods can't connect; put a renewed one into the Secret");
         }
         boolean soon = !now.plus(SOON).isBefore(expiry);
         return new Condition(TYPE, soon, soon ? "ExpiresSoon" : "Valid", "the certificate in use expires at " + expiry);

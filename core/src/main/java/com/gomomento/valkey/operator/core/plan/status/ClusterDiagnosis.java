@@ -28,6 +28,8 @@ final class ClusterDiagnosis {
     /** Gossip takes about 2 s to settle. Looking often costs little, and shows the end at once. */
     private static final Duration GOSSIP_POLL = Duration.ofMillis(100);
 
+    private static final int NAMED = 3;
+
     private ClusterDiagnosis() {}
 
     static void tell(Situation situation, Draft draft) {
@@ -35,10 +37,7 @@ final class ClusterDiagnosis {
         List<NodeName> unready = names(situation, ClusterDiagnosis::isUnready);
         if (!starting.isEmpty()) {
             draft.wakeWithin(DiagnosisRule.poll(DiagnosisRule.START_POLL, situation));
-            draft.because(
-                    Reason.Kind.PROGRESS,
-                    "waiting for " + starting.size() + " of " + situation.spec().members() + " nodes to start: "
-                            + joined(starting));
+            tellStarting(names(situation, member -> isStarting(member) && !member.blocked()), draft);
         }
         if (!unready.isEmpty()) {
             draft.because(
@@ -53,6 +52,17 @@ final class ClusterDiagnosis {
         boolean underWay = starting.isEmpty() && situation.formed();
         if (underWay || situation.hasBeenActive()) {
             tellDisagreement(situation, draft);
+        }
+    }
+
+    /** {@link StartDiagnosis} tells of the pods that can't start. */
+    private static void tellStarting(List<NodeName> pods, Draft draft) {
+        if (!pods.isEmpty()) {
+            draft.because(
+                    Reason.Kind.PROGRESS,
+                    pods.size() == 1
+                            ? "pod " + pods.getFirst() + " is starting"
+                            : pods.size() + " pods are starting: " + joined(pods));
         }
     }
 
@@ -75,7 +85,10 @@ final class ClusterDiagnosis {
     }
 
     private static String joined(List<NodeName> nodes) {
-        return nodes.stream().map(NodeName::value).collect(Collectors.joining(", "));
+        return nodes.stream()
+                .limit(NAMED)
+                .map(NodeName::value)
+                .collect(Collectors.joining(", ", "", nodes.size() > NAMED ? ", ..." : ""));
     }
 
     /** Reports crashes even if the dead pod is gone already, because its last words say why nothing goes on. */
@@ -95,7 +108,7 @@ final class ClusterDiagnosis {
                 situation.hasBeenActive() && LastWords.blameInput(crashes.lastWords())
                         ? Reason.Kind.INPUT
                         : Reason.Kind.CRASHING,
-                "node " + crashes.lastNode() + " of shard " + shard.id().index() + " ended soon after its start, "
+                "pod " + crashes.lastNode() + " of shard " + shard.id().index() + " crashed soon after its start, "
                         + crashes.count() + " times in a row"
                         + (crashes.lastWords().isEmpty()
                                 ? ""
@@ -138,7 +151,7 @@ final class ClusterDiagnosis {
                                     + " can't be reached from "
                                     + (closed.by().size() == 1
                                             ? closed.by().getFirst().name()
-                                            : closed.by().size() + " nodes")
+                                            : closed.by().size() + " pods")
                                     + ", which a NetworkPolicy or a firewall may cause");
                 });
     }
@@ -168,15 +181,15 @@ final class ClusterDiagnosis {
                     .collect(Collectors.joining(", "));
             draft.because(
                     Reason.Kind.UNSERVED,
-                    "no live primary is seen for " + (SlotSet.COUNT - served) + " slots"
-                            + (ownerless.isEmpty() ? "" : ", shard " + ownerless));
+                    "no primary serves " + (SlotSet.COUNT - served) + " slots"
+                            + (ownerless.isEmpty() ? "" : " of shard " + ownerless));
             draft.wakeWithin(DiagnosisRule.poll(GOSSIP_POLL, situation));
         }
     }
 
     private static void tellDisagreement(Situation situation, Draft draft) {
         ViewAgreement.firstDifference(situation).ifPresent(difference -> {
-            draft.because(Reason.Kind.PROGRESS, "waiting until all nodes agree: " + difference);
+            draft.progress(Draft.Rank.ASIDE, "waiting until all pods agree: " + difference);
             draft.wakeWithin(DiagnosisRule.poll(GOSSIP_POLL, situation));
         });
     }

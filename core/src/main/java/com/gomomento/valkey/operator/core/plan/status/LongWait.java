@@ -26,9 +26,8 @@ public final class LongWait {
         remember(situation, draft).values().stream()
                 .map(Setback::noticedAt)
                 .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
-                .forEach(since ->
-                        draft.advise("the operator has made no progress since " + since.truncatedTo(ChronoUnit.SECONDS)
-                                + " and goes on waiting; status.message says for what"));
+                .forEach(since -> draft.advise("the operator has made no progress since "
+                        + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }
 
     /** Returns since when the reasons are those of this plan. A cluster that is paused or Invalid waits for its user, who knows. */

@@ -36,11 +36,13 @@ final class MachineConditions {
         }
         return new Crowding(situation)
                 .risk()
-                .map(risk -> new Condition(
-                        AT_RISK,
-                        true,
-                        "NotSpread",
-                        risk + "; the cluster can't do without that machine, so make room on another one"));
+                .map(
+                        risk -> new Condition(
+                                AT_RISK,
+                                true,
+                                "NotSpread",
+                                risk
+                                        + "; the cluster would not survive the loss of that Kubernetes node, so add capacity on another one"));
     }
 
     private static Optional<Condition> otherBudget(Situation situation) {
@@ -64,7 +66,7 @@ final class MachineConditions {
                 .findFirst()
                 .map(member -> blocked(
                         "CannotMove",
-                        member.name() + " can't move away from "
+                        "pod " + member.name() + " can't move off Kubernetes node "
                                 + member.machine().orElseThrow() + ": " + why.text())));
     }
 
@@ -82,11 +84,12 @@ final class MachineConditions {
                                 .filter(Machine::isUnready)
                                 .isPresent())
                 .findFirst()
-                .map(member -> new Condition(
-                        ClusterStatus.SERVING_UNREADY,
-                        true,
-                        "PodNotReady",
-                        "primary " + member.name()
-                                + " serves although its pod is not Ready, so DNS names such pods for now"));
+                .map(
+                        member -> new Condition(
+                                ClusterStatus.SERVING_UNREADY,
+                                true,
+                                "PodNotReady",
+                                "primary " + member.name()
+                                        + " serves although its pod is not Ready, so the Service also publishes pods that are not Ready for now"));
     }
 }

@@ -74,14 +74,26 @@ final class MemberDiagnosis {
         boolean missed = missed(member, situation);
         // If the shard stays, its crashes are reported with the last words. If it is removed, this is the only line.
         if (!missed || situation.deaths().crashing(member.shard()).isEmpty()) {
-            String how = member.pod().map(LastWords::of).orElse("");
-            draft.because(
-                    Reason.Kind.REPLACING,
-                    (missed ? "replacing node " : "removing node ")
-                            + member.name()
-                            + (how.isEmpty() ? "" : " (" + how + ")"));
+            // A server that was told to stop has no last words worth reading.
+            String how = member.pod()
+                    .filter(pod -> pod.exit().flatMap(PodView.Exit::exitCode).orElse(1) != 0)
+                    .map(LastWords::of)
+                    .filter(words -> !words.isEmpty())
+                    .map(words -> " (" + words + ")")
+                    .orElse("");
+            if (missed && !isSucceeded(member, situation)) {
+                draft.because(Reason.Kind.REPLACING, "replacing pod " + member.name() + how);
+            } else {
+                draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name() + how);
+            }
         }
         draft.wakeWithin(DiagnosisRule.poll(DiagnosisRule.START_POLL, situation));
+    }
+
+    /** True if another member has the seat and the data of a lost one, as at the end of each step of a rolling update. */
+    private static boolean isSucceeded(Member member, Situation situation) {
+        return situation.shardOf(member).standing().stream()
+                .anyMatch(other -> other.ordinal() == member.ordinal() && (other.inSync() || other.ownsSlots()));
     }
 
     /** True if another member takes, or has taken, the place of a lost one. A surplus member gets no successor. */
@@ -108,18 +120,17 @@ final class MemberDiagnosis {
         draft.because(
                 Reason.Kind.BLOCKED,
                 "pod " + member.name()
-                        + " serves, but can't become Ready again because another of its containers has ended ("
+                        + " serves, but can't become Ready again because another of its containers has exited ("
                         + member.pod().map(LastWords::of).orElse("") + "); delete the pod to have it replaced");
     }
 
     /** Warns, because restarting a kubelet ends the servers of its pods. */
     private static void tellOutlived(Member member, Draft draft) {
-        String machine = member.machine().orElse("its machine");
         draft.because(
                 Reason.Kind.REPLACING,
-                "node " + member.name()
-                        + " still runs although its pod is being deleted; its data is lost once the kubelet of "
-                        + machine
+                "pod " + member.name()
+                        + " is being deleted, but its server still runs; its data is lost once the kubelet of "
+                        + member.machine().orElse("its Kubernetes node")
                         + " recovers, so do not restart that kubelet before the replacement is in sync");
     }
 
@@ -154,26 +165,29 @@ final class MemberDiagnosis {
         }
         draft.because(
                 Reason.Kind.REPLACING,
-                "node " + member.name() + " should have ended by "
-                        + pod.deadline().orElseThrow() + ", but " + machine + " does not confirm it; if " + machine
-                        + " is lost for good, delete its Node");
+                "pod " + member.name() + " should have stopped by "
+                        + pod.deadline().orElseThrow() + ", but "
+                        + pod.machine().map(name -> "Kubernetes node " + name).orElse("its Kubernetes node")
+                        + " does not confirm it; if that Kubernetes node is lost for good, delete it with kubectl delete node");
     }
 
     private static void tellSilent(Member member, Situation situation, Draft draft) {
         draft.wakeWithin(DiagnosisRule.poll(DiagnosisRule.START_POLL, situation));
         if (member.loads()) {
-            draft.because(Reason.Kind.PROGRESS, "node " + member.name() + " loads its shard's data");
+            draft.progress(Draft.Rank.ASIDE, "pod " + member.name() + " is loading its data");
             return;
         }
         Instant since = situation.missing().silentSince(member);
-        String machine = member.machine().map(name -> "; it is on " + name).orElse("");
+        String machine = member.machine()
+                .map(name -> "; it runs on Kubernetes node " + name)
+                .orElse("");
         boolean known = since.plus(NOTICING).isBefore(situation.now());
         draft.because(
                 Reason.Kind.SILENT,
-                "node " + member.name() + " has not answered the operator since "
+                "pod " + member.name() + " has not answered the operator since "
                         + since.truncatedTo(ChronoUnit.SECONDS)
                         + why(member) + machine
-                        + (known && situation.missing().reachedByPeers(member) ? ", and its peers reach it" : ""));
+                        + (known && situation.missing().reachedByPeers(member) ? ", and the other pods reach it" : ""));
     }
 
     /** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
@@ -193,7 +207,7 @@ final class MemberDiagnosis {
         if (situation.failedForMost().contains(member.liveId())) {
             draft.because(
                     Reason.Kind.SILENT,
-                    "node " + member.name() + " answers the operator, but most of its peers consider it failed");
+                    "pod " + member.name() + " answers the operator, but most other pods consider it failed");
         }
     }
 
@@ -217,8 +231,7 @@ final class MemberDiagnosis {
                 case OTHER -> ": " + detail + ", at " + address;
                 case TIMEOUT -> ": no connection to " + address + ", which a NetworkPolicy or a firewall may block";
             };
-            draft.because(
-                    Reason.Kind.BLOCKED, "node " + member.name() + " runs and does not answer the operator" + how);
+            draft.because(Reason.Kind.BLOCKED, "pod " + member.name() + " runs and does not answer the operator" + how);
         }
     }
 }

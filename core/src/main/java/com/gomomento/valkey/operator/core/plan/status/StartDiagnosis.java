@@ -55,7 +55,8 @@ final class StartDiagnosis {
                                     .isBefore(situation.now()))
                     .map(_ -> new Reason(
                             Reason.Kind.PROGRESS,
-                            "did not start yet; kubectl describe shows whether " + pod.image() + " is being pulled"));
+                            "has not started yet; kubectl describe pod shows whether " + pod.image()
+                                    + " is being pulled"));
         }
         Optional<String> words = switch (pod.trouble().get()) {
             case PodView.Unschedulable(String message) -> {
@@ -98,6 +99,6 @@ final class StartDiagnosis {
                 ? Stream.empty()
                 : Stream.of("zone " + String.join(" or ", placement.zones()));
         return Stream.concat(zones, placement.nodeSelector().entrySet().stream().map(String::valueOf))
-                .collect(Collectors.joining(" and ", "no machine has ", ", which spec.placement asks for: "));
+                .collect(Collectors.joining(" and ", "no Kubernetes node has ", ", which spec.placement asks for: "));
     }
 }

@@ -23,7 +23,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
     public static StatusPace of(
             ClusterStatus wanted, Optional<ClusterStatus> published, Draft draft, Ledger ledger, Instant now) {
         boolean wordsAlone = published
-                .filter(there -> !there.equals(wanted) && there.withMessage("").equals(wanted.withMessage("")))
+                .filter(there -> !there.equals(wanted) && forPrograms(there).equals(forPrograms(wanted)))
                 .isPresent();
         if (!wordsAlone) {
             return new StatusPace(wanted, ledger.wordedAt());
@@ -35,5 +35,24 @@ public record StatusPace(ClusterStatus status, Instant at) {
             return new StatusPace(published.orElseThrow(), ledger.wordedAt());
         }
         return new StatusPace(wanted, now);
+    }
+
+    /** Returns the status without what only people read: its message, and the slots of each pod. */
+    private static ClusterStatus forPrograms(ClusterStatus status) {
+        return new ClusterStatus(
+                status.state(),
+                "",
+                status.observedGeneration(),
+                status.withMessage("").conditions(),
+                status.shards(),
+                status.nodes().stream()
+                        .map(node -> new ClusterStatus.Node(
+                                node.name(), node.shard(), node.role(), node.lifecycle(), node.ready()))
+                        .toList(),
+                status.readyNodes(),
+                status.desiredNodes(),
+                status.slotsAssigned(),
+                status.version(),
+                status.endpoint());
     }
 }

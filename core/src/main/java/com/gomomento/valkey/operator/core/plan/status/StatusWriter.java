@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
@@ -27,8 +28,7 @@ import java.util.stream.Stream;
 /** Writes into {@code status} what was observed. It depends only on the situation and the reasons, and decides nothing. */
 public final class StatusWriter {
 
-    private static final int MAX_REASONS = 3;
-    private static final int MAX_MESSAGE = 1024;
+    private static final int NAMED_RANGES = 4;
 
     private StatusWriter() {}
 
@@ -36,8 +36,9 @@ public final class StatusWriter {
     public static ClusterStatus of(Situation situation, Draft draft) {
         ClusterState state = state(situation, draft);
         List<Reason> reasons = draft.reasons();
-        String message =
-                state == ClusterState.FAILED ? situation.creationFailure().orElseThrow() : message(reasons);
+        String message = state == ClusterState.FAILED
+                ? situation.creationFailure().orElseThrow()
+                : StatusMessage.of(situation, draft);
         List<ClusterStatus.Node> nodes = situation.members().values().stream()
                 .filter(member -> !situation.missing().remnant(member))
                 .map(member -> node(member, situation))
@@ -110,7 +111,8 @@ public final class StatusWriter {
                         node.ready()
                                 && Optional.ofNullable(pods.get(node.name()))
                                         .filter(PodView::ready)
-                                        .isPresent()))
+                                        .isPresent(),
+                        node.slots()))
                 .toList();
         String lost = nodes.stream()
                 .map(ClusterStatus.Node::name)
@@ -118,7 +120,7 @@ public final class StatusWriter {
                 .map(NodeName::value)
                 .collect(Collectors.joining(", "));
         String problem =
-                lost.isEmpty() ? unusable : unusable + "; until then these lost nodes are not replaced: " + lost;
+                lost.isEmpty() ? unusable : unusable + "; until then these lost pods are not replaced: " + lost;
         return invalid(declaration, published, nodes, problem);
     }
 
@@ -132,7 +134,7 @@ public final class StatusWriter {
                 declaration,
                 published,
                 published.map(ClusterStatus::nodes).orElse(List.of()),
-                unreadable + "; until that is mended, nothing of this cluster is changed or repaired");
+                unreadable + "; until that is corrected, the operator changes and repairs nothing in this cluster");
     }
 
     private static ClusterStatus invalid(
@@ -190,31 +192,21 @@ public final class StatusWriter {
                                 member.answer().orElseThrow().view().slots().equals(SlotSet.ALL));
     }
 
-    private static String message(List<Reason> reasons) {
-        // What only the user can correct is reported, however much else is wrong.
-        List<Reason> users = reasons.stream()
-                .filter(reason -> reason.kind() == Reason.Kind.INPUT || reason.kind() == Reason.Kind.PAUSED)
-                .limit(MAX_REASONS - 1)
-                .toList();
-        List<Reason> others = reasons.stream()
-                .filter(reason -> !users.contains(reason))
-                .limit(MAX_REASONS - users.size())
-                .toList();
-        List<Reason> told =
-                Stream.concat(users.stream(), others.stream()).sorted().toList();
-        String all = told.stream().map(Reason::text).collect(Collectors.joining("; "));
-        String more = reasons.size() > MAX_REASONS ? "; and " + (reasons.size() - MAX_REASONS) + " more" : "";
-        return all.length() + more.length() <= MAX_MESSAGE
-                ? all + more
-                : all.substring(0, MAX_MESSAGE - more.length() - 3) + "..." + more;
-    }
-
     private static ClusterStatus.Node node(Member member, Situation situation) {
         Lifecycle lifecycle = MemberLifecycle.lifecycle(member, situation);
         boolean ready = (lifecycle == Lifecycle.ACTIVE || standsIn(member, situation))
                 && !member.silent()
                 && member.pod().filter(PodView::ready).isPresent();
-        return new ClusterStatus.Node(member.name(), member.shard(), member.role(), lifecycle, ready);
+        return new ClusterStatus.Node(
+                member.name(), member.shard(), member.role(), lifecycle, ready, words(member.slots()));
+    }
+
+    /** Slots that were shared out by memory can have thousands of ranges. */
+    private static String words(SlotSet slots) {
+        List<SlotRange> ranges = slots.ranges();
+        String first =
+                ranges.stream().limit(NAMED_RANGES).map(SlotRange::toString).collect(Collectors.joining(","));
+        return ranges.size() > NAMED_RANGES ? first + ",...(" + slots.size() + ")" : first;
     }
 
     /** True if a member is being replaced, and does its work until its successor has joined. */

@@ -88,7 +88,7 @@ public final class AutoscalingStep {
         if (missing.isPresent() && unsettled.isEmpty()) {
             autoscaler.interrupt();
             return new Decision.Hold(
-                    Decision.Cause.NO_SAMPLE, "the size stays because node " + missing.get() + " has no new sample");
+                    Decision.Cause.NO_SAMPLE, "the size stays because pod " + missing.get() + " has no new sample");
         }
         List<ShardLoad> loads = loads(nodes, utilization);
         if (loads.isEmpty()) {

@@ -33,7 +33,8 @@ public final class TurningPoints {
                 .forEach(node -> events.add(new ClusterEvent(
                         false,
                         "FailedOver",
-                        node.name() + " is the primary of shard " + node.shard().index() + " now")));
+                        "pod " + node.name() + " is now the primary of shard "
+                                + node.shard().index())));
 
         List<ClusterStatus.Condition> known =
                 before.map(ClusterStatus::conditions).orElse(List.of());

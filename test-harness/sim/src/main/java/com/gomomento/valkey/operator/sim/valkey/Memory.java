@@ -82,7 +82,16 @@ final class Memory {
         long most = Math.min(workload.bytes() / SlotSet.COUNT * slots, server.maxmemory());
         long filling = bytes < most ? most / FILLED_IN_ROUNDS * 1000 / ValkeyNetwork.ROUND_MILLIS : 0;
         return new NodeReport.Load(
-                changes, workload.writesPerSecond(), workload.writesPerSecond() * workload.bytesPerWrite() + filling);
+                changes,
+                workload.writesPerSecond(),
+                workload.writesPerSecond() * workload.bytesPerWrite() + filling,
+                running().map(this::progress));
+    }
+
+    private NodeReport.Fork progress(Copy copy) {
+        long millis = network.now() - copy.fromMillis();
+        return new NodeReport.Fork(
+                (int) (100 * millis / Math.max(1, copy.untilMillis() - copy.fromMillis())), millis / 1000);
     }
 
     private boolean busy() {

@@ -1,0 +1,103 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Words {@code status.message}: the worst problems first, then the operation under way, then its next step.
+ *
+ * <p>Percentages and times are added here and are part of no {@link Reason}. They change while nothing else does, and would keep
+ * {@link LongWait} from noticing that the operator is stuck.
+ */
+final class StatusMessage {
+    private static final int MOST_CLAUSES = 3;
+    private static final int LONGEST = 1024;
+
+    private StatusMessage() {}
+
+    static String of(Situation situation, Draft draft) {
+        if (draft.reasons().isEmpty()) {
+            return "";
+        }
+        List<Reason> problems = draft.reasons().stream()
+                .filter(reason -> reason.kind() != Reason.Kind.PROGRESS)
+                .toList();
+        List<String> clauses = Stream.concat(worst(problems), progress(situation, draft))
+                .limit(MOST_CLAUSES)
+                .toList();
+        String all = String.join("; ", clauses);
+        String more = problems.size() > MOST_CLAUSES ? "; and " + (problems.size() - MOST_CLAUSES) + " more" : "";
+        return all.length() + more.length() <= LONGEST
+                ? all + more
+                : all.substring(0, LONGEST - more.length() - 3) + "..." + more;
+    }
+
+    /** What only the user can correct is reported, however much else is wrong. */
+    private static Stream<String> worst(List<Reason> problems) {
+        List<Reason> users = problems.stream()
+                .filter(reason -> reason.kind() == Reason.Kind.INPUT || reason.kind() == Reason.Kind.PAUSED)
+                .limit(MOST_CLAUSES - 1)
+                .toList();
+        Stream<Reason> others =
+                problems.stream().filter(reason -> !users.contains(reason)).limit(MOST_CLAUSES - users.size());
+        return Stream.concat(users.stream(), others).sorted().map(Reason::text);
+    }
+
+    private static Stream<String> progress(Situation situation, Draft draft) {
+        List<String> operations = new ArrayList<>(creation(situation).stream().toList());
+        for (String operation : draft.progress(Draft.Rank.OPERATION)) {
+            boolean resharding = draft.flowingSlots().equals(Optional.of(operation));
+            operations.add(operation + (resharding ? TimeLeft.ofResharding(situation, draft) : ""));
+        }
+        List<String> syncs = syncs(situation);
+        List<String> steps = Stream.concat(syncs.stream(), draft.progress(Draft.Rank.STEP).stream())
+                .toList();
+        List<String> details = steps.isEmpty() ? draft.progress(Draft.Rank.ASIDE) : steps;
+        // The later steps of an operation only wait for the first. They are in status.nextSteps.
+        int shown = operations.isEmpty() && syncs.isEmpty() ? MOST_CLAUSES : Math.max(1, syncs.size());
+        return Stream.concat(operations.stream(), details.stream().limit(shown));
+    }
+
+    private static Optional<String> creation(Situation situation) {
+        int wanted = situation.spec().members();
+        return situation.hasBeenActive()
+                        || situation.declaration().paused()
+                        || situation.declaration().deleting()
+                ? Optional.empty()
+                : Optional.of("creating the cluster, "
+                        + Math.min(wanted, situation.live().size()) + " of " + Count.of(wanted, "pod") + " running");
+    }
+
+    private static List<String> syncs(Situation situation) {
+        List<String> syncs = new ArrayList<>();
+        for (Shard shard : situation.shards().values()) {
+            shard.owner().ifPresent(primary -> {
+                Optional<NodeReport.Fork> fork =
+                        primary.answer().orElseThrow().load().fork();
+                shard.standing().stream()
+                        .filter(replica -> replica.loads() || receives(replica, primary, fork.isPresent()))
+                        .forEach(replica -> syncs.add("pod " + replica.name() + " is syncing shard "
+                                + shard.id().index()
+                                + fork.map(TimeLeft::ofSync).orElse("")));
+            });
+        }
+        return syncs;
+    }
+
+    private static boolean receives(Member replica, Member primary, boolean primaryForks) {
+        return replica.follows().equals(primary.nodeId())
+                && replica.answer()
+                        .flatMap(NodeReport.Reachable::replication)
+                        .filter(link -> !link.up() && (link.syncing() || primaryForks))
+                        .isPresent();
+    }
+}

@@ -241,7 +241,7 @@ public final class Planner {
         heartbeat.explain(status, draft, ledger);
         StatusPace wording = StatusPace.of(status, published, draft, ledger, now);
         Ledger next = NextLedger.next(declared, situation, doubt, draft, wording.at(), heartbeat.next());
-        List<Action> actions = declaration.paused() ? List.of() : possible(draft.actions(), situation);
+        List<Action> actions = declaration.paused() ? List.of() : Batches.ordered(possible(draft.actions(), situation));
         Duration again = draft.requeueAfter();
         // While the cluster is paused, nothing that the plan waits for happens by itself.
         boolean idle = declaration.paused() && again.compareTo(PAUSED_POLL) < 0;

@@ -35,7 +35,7 @@ class ExplanationTest {
     void eachActionAndReasonHasItsRule() {
         Explanation explanation = scene.explain();
         assertThat(explanation.plan().actions())
-                .isEqualTo(explanation.parts().stream()
+                .containsExactlyInAnyOrderElementsOf(explanation.parts().stream()
                         .flatMap(part -> part.actions().stream())
                         .toList());
         assertThat(explanation.plan().reasons())

@@ -63,14 +63,14 @@ spec:
                   message: tls cannot be added or removed after the cluster was created
                 - rule: self.shards * (1 + self.replicasPerShard) <= 500
                   messageExpression: >-
-                    'shards %d and replicasPerShard %d make %d members, but a cluster may have at most 500'.format(
+                    'shards %d and replicasPerShard %d make %d pods, but a cluster may have at most 500'.format(
                     [self.shards, self.replicasPerShard, self.shards * (1 + self.replicasPerShard)])
-                  message: a cluster may have at most 500 members, counted as shards * (1 + replicasPerShard)
+                  message: a cluster may have at most 500 pods, counted as shards * (1 + replicasPerShard)
               properties:
                 configRef:
                   type: string
                   description: >-
-                    Name of the ValkeyConfig with the image, resources and directives of every member. Up to 253 characters.
+                    Name of the ValkeyConfig with the image, resources and directives of every pod. Up to 253 characters.
                     Example: small
                   minLength: 1
                   maxLength: 253
@@ -235,7 +235,7 @@ spec:
                         Default: false.
                 placement:
                   type: object
-                  description: The zones and machines that members may run on.
+                  description: The zones and Kubernetes nodes that pods may run on.
                   properties:
                     zones:
                       type: array
@@ -253,13 +253,13 @@ spec:
                     zoneSpread:
                       type: string
                       description: >-
-                        Whether the members of a shard must run in different zones. With bestEffort, they do if possible. With
+                        Whether the pods of a shard must run in different zones. With bestEffort, they do if possible. With
                         required, a pod stays Pending until it can. If it is not set, the operator's default applies.
                       enum: [bestEffort, required]
                     nodeSelector:
                       type: object
                       description: >-
-                        Labels that a Kubernetes node must have to run members. Up to 64 entries. Example: {pool: cache}
+                        Labels that a Kubernetes node must have to run pods. Up to 64 entries. Example: {pool: cache}
                       maxProperties: 64
                       additionalProperties:
                         type: string
@@ -273,7 +273,7 @@ spec:
                     tolerations:
                       type: array
                       description: >-
-                        Taints that members tolerate, as in the spec of a pod. Up to 64 items.
+                        Taints that pods tolerate, as in the spec of a pod. Up to 64 items.
                       maxItems: 64
                       items:
                         type: object
@@ -320,11 +320,11 @@ spec:
                       properties:
                         nodeAffinity:
                           type: object
-                          description: Machines to run on.
+                          description: Kubernetes nodes to run on.
                           properties:
                             requiredDuringSchedulingIgnoredDuringExecution:
                               type: object
-                              description: What a machine must meet.
+                              description: What a Kubernetes node must meet.
                               properties:
                                 nodeSelectorTerms:
                                   type: array
@@ -332,7 +332,7 @@ spec:
                                   maxItems: 16
                                   items: &nodeTerm
                                     type: object
-                                    description: Selects machines.
+                                    description: Selects Kubernetes nodes.
                                     required: [matchExpressions]
                                     properties:
                                       matchExpressions: &expressions
@@ -363,7 +363,7 @@ spec:
                                                 pattern: '^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$'
                             preferredDuringSchedulingIgnoredDuringExecution:
                               type: array
-                              description: Up to 16 terms that a machine should meet.
+                              description: Up to 16 terms that a Kubernetes node should meet.
                               maxItems: 16
                               items:
                                 type: object
@@ -381,7 +381,7 @@ spec:
                               maxItems: 16
                               items: &podTerm
                                 type: object
-                                description: Selects pods. Machines with the same value of topologyKey count as one place.
+                                description: Selects pods. Kubernetes nodes with the same value of topologyKey count as one place.
                                 required: [topologyKey, labelSelector]
                                 properties:
                                   topologyKey: *labelName
@@ -409,12 +409,14 @@ spec:
                 livenessProbe:
                   type: object
                   description: >-
-                    Only for rules that demand one: the kubelet connects to new pods every 10 s. A server that it ends loses its data.
+                    Adds a liveness probe to new pods. Set it only if an admission policy requires one. After failureThreshold
+                    failures (by default one hour), the kubelet kills the server, and that pod's data is lost.
                   properties:
                     failureThreshold:
                       type: integer
                       description: >-
-                        Failed connections in a row that end the server, from 30 to 1000000. Default: 360. Example: 8640
+                        Failed probes in a row after which the kubelet kills the server. The probes are 10 s apart. It is from 30
+                        to 1000000. Default: 360. Example: 8640
                       minimum: 30
                       maximum: 1000000
                       default: 360
@@ -475,7 +477,7 @@ spec:
                 autoscaling:
                   type: object
                   description: >-
-                    Lets the operator choose the number of shards by the members' utilization. Then spec.shards is only the
+                    Lets the operator choose the number of shards by the pods' utilization. Then spec.shards is only the
                     first size, and status.autoscaling has the present one.
                   required: [minShards, maxShards]
                   x-kubernetes-validations:
@@ -512,7 +514,7 @@ spec:
                       type: integer
                       format: int32
                       description: >-
-                        Target for the CPU use, in percent of the CPU that a member gets. From 1 to 100. Example: 60
+                        Target for the CPU use, in percent of the CPU that a pod gets. From 1 to 100. Example: 60
                       minimum: 1
                       maximum: 100
                     scaleOut:
@@ -559,7 +561,7 @@ spec:
                 paused:
                   type: boolean
                   description: >-
-                    If true, the operator only observes the cluster and writes its status. It changes nothing else. Default: false.
+                    If true, the operator only observes the cluster and writes its status. It changes and repairs nothing. Default: false.
                   default: false
             status:
               type: object
@@ -620,7 +622,7 @@ spec:
                   description: Number of shards that serve slots.
                 nodes:
                   type: array
-                  description: All members of the cluster.
+                  description: All pods of the cluster.
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [name]
                   items:
@@ -629,22 +631,22 @@ spec:
                     properties:
                       name:
                         type: string
-                        description: Name of the member's ValkeyNode and Pod.
+                        description: Name of the pod and of its ValkeyNode.
                       shard:
                         type: integer
                         format: int32
-                        description: Index of the member's shard, from 0.
+                        description: Index of the pod's shard, from 0.
                       role:
                         type: string
-                        description: The member's role when it was last seen.
+                        description: The pod's role when it was last seen.
                         enum: [primary, replica]
                       lifecycle:
                         type: string
-                        description: The member's stage between its creation and its removal.
+                        description: The pod's stage between its creation and its removal.
                         enum: [Joining, Active, Leaving]
                       ready:
                         type: boolean
-                        description: Whether the member's pod is Ready.
+                        description: Whether the pod is Ready.
                       slots:
                         type: string
                         description: >-
@@ -653,11 +655,11 @@ spec:
                 readyNodes:
                   type: integer
                   format: int32
-                  description: Number of members that are Active and whose pod is Ready.
+                  description: Number of pods that are Ready and a full part of the cluster.
                 desiredNodes:
                   type: integer
                   format: int32
-                  description: Number of members in the spec.
+                  description: Number of pods in the spec.
                 ready:
                   type: string
                   description: readyNodes and desiredNodes, such as 5/6.

@@ -114,7 +114,7 @@ spec:
                   maximum: 499
                 resources:
                   type: object
-                  description: CPU and memory of each member, both as request and as limit. What is set neither here nor in a base has no limit.
+                  description: CPU and memory of each pod, both as request and as limit. What is set neither here nor in a base has no limit.
                   properties:
                     cpu:
                       description: Cores, from 1m to 4096, such as 500m, 0.5 or 2.
@@ -174,7 +174,7 @@ spec:
                   type: object
                   description: >-
                     Server directives as in valkey.conf, each as a name and its value. If maxmemory is not set, it is 70 % of the
-                    member's memory. Up to 256 entries. Example: {maxmemory-policy: allkeys-lru}
+                    pod's memory. Up to 256 entries. Example: {maxmemory-policy: allkeys-lru}
                   maxProperties: 256
                   # YAML reads yes as a boolean, and a schema can allow that beside text only by naming no type. Rules of a
                   # schema can't see such values, so the ValidatingAdmissionPolicy in operator.yaml checks them.

@@ -35,7 +35,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: The operator's record of one member of a ValkeyCluster. You can read it, but only the operator may change it.
+          description: The operator's record of one pod of a ValkeyCluster. You can read it, but only the operator may change it.
           required: [spec]
           properties:
             apiVersion: {type: string}
@@ -62,17 +62,17 @@ spec:
                 shard:
                   type: integer
                   format: int32
-                  description: Index of the member's shard, from 0.
+                  description: Index of the pod's shard, from 0.
                   minimum: 0
                   maximum: 16383
                 ordinal:
                   type: integer
                   format: int32
-                  description: The member's seat in the shard, from 0. Any seat can hold the primary.
+                  description: The pod's number within its shard, from 0. A pod with any number can be the primary.
                   minimum: 0
                 replaces:
                   type: string
-                  description: Name of the member that this one replaces.
+                  description: Name of the pod that this one replaces.
                   minLength: 1
                   maxLength: 63
             status:
@@ -80,15 +80,15 @@ spec:
               properties:
                 lifecycle:
                   type: string
-                  description: The member's stage between its creation and its removal.
+                  description: The pod's stage between its creation and its removal.
                   enum: [Joining, Active, Leaving]
                 role:
                   type: string
-                  description: The member's role when it was last seen.
+                  description: The pod's role when it was last seen.
                   enum: [primary, replica]
                 podUID:
                   type: string
-                  description: UID of the member's only pod. If it is set and the pod is missing, the pod is lost.
+                  description: UID of the pod. If it is set and the pod is missing, the pod is lost.
                 podIP:
                   type: string
                   description: The pod's address when it was last seen.
@@ -99,11 +99,11 @@ spec:
                 utilization:
                   type: object
                   description: >-
-                    The last sample of the member's load. If no newer one was taken, it keeps its time. One is taken every 30 s.
+                    The last sample of the pod's load. If no newer one was taken, it keeps its time. One is taken every 30 s.
                   properties:
                     cpuPercent:
                       type: number
-                      description: CPU use, in percent of the CPU that the member gets.
+                      description: CPU use, in percent of the CPU that the pod gets.
                     memoryPercent:
                       type: number
                       description: Used memory, in percent of maxmemory.

@@ -1,5 +1,5 @@
 kind: ValkeyCluster
-rule: There are 1 to 500 shards, and up to 500 members.
+rule: There are 1 to 500 shards, and up to 500 pods.
 base: {configRef: production}
 accepted:
   - spec: {shards: 500}
@@ -20,4 +20,4 @@ refused:
     because: should be greater than or equal to 0
   - spec: {shards: 167, replicasPerShard: 2}
     field: spec
-    because: shards 167 and replicasPerShard 2 make 501 members, but a cluster may have at most 500
+    because: shards 167 and replicasPerShard 2 make 501 pods, but a cluster may have at most 500

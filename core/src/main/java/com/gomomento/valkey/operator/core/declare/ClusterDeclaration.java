@@ -70,7 +70,7 @@ public record ClusterDeclaration(
     /** Annotation: each new value asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
 
-    /** Annotation: a time. From then on, pods that are older are replaced in a roll. */
+    /** Annotation: a time. From then on, pods that are older are replaced in a rolling update. */
     public static final String RESTART = SpecResolver.RESERVED_PREFIX + "restart-at";
 
     /** Copies the collections. */

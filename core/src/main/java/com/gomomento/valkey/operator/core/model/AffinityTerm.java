@@ -7,11 +7,11 @@ import java.util.Map;
  * One term of {@code spec.placement.affinity}, with the meaning that it has in a pod.
  *
  * @param weight 1 to 100 for a preferred term, or {@link #REQUIRED}
- * @param topologyKey the label of machines by which pods count as together; empty for {@link Kind#NODE}
- * @param requirements what the labels of a machine, or of a pod in the same namespace, must all meet
+ * @param topologyKey the label of Kubernetes nodes by which pods count as together; empty for {@link Kind#NODE}
+ * @param requirements what the labels of a Kubernetes node, or of a pod in the same namespace, must all meet
  */
 public record AffinityTerm(Kind kind, int weight, String topologyKey, List<Requirement> requirements) {
-    /** The weight of a term that the scheduler must obey. Of such terms about machines, one is enough. */
+    /** The weight of a term that the scheduler must obey. Of such terms about Kubernetes nodes, one is enough. */
     public static final int REQUIRED = 0;
 
     /** Copies the requirements. */

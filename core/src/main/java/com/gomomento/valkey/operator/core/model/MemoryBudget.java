@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.model;
 
 /**
- * How the memory of a server's container is shared: data, what the process needs beside its data, and what a full copy to a replica
+ * How the memory of a server's container is shared: data, what the process needs beside its data, and what a full sync to a replica
  * takes for its time.
  */
 public final class MemoryBudget {

@@ -46,7 +46,7 @@ public record Placement(
         this(zones, zoneSpread, Check.sortedCopy(nodeSelector), tolerations);
     }
 
-    /** Returns the terms of which a machine must meet one; empty if any machine will do. */
+    /** Returns the terms of which a Kubernetes node must meet one; empty if any Kubernetes node will do. */
     public List<AffinityTerm> requiredOfMachines() {
         return affinity.stream()
                 .filter(term -> term.kind() == AffinityTerm.Kind.NODE && term.weight() == AffinityTerm.REQUIRED)

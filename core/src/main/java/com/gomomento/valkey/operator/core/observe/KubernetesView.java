@@ -43,7 +43,7 @@ public record KubernetesView(
         pods = Check.sortedCopy(pods);
     }
 
-    /** Creates a view that knows no machines. */
+    /** Creates a view that knows no Kubernetes nodes. */
     public KubernetesView(
             SortedMap<NodeName, NodeRecord> records,
             SortedMap<NodeName, PodView> pods,

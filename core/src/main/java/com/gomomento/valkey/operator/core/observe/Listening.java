@@ -17,7 +17,7 @@ public record Listening(Port clients, Port bus) {
         OPEN,
         /** It refuses, because no process listens. A firewall can answer like that, too. */
         REFUSED,
-        /** It says nothing. The machine or its network may be gone, or the pod's network has been taken down. */
+        /** It says nothing. The Kubernetes node or its network may be gone, or the pod's network has been taken down. */
         SILENT
     }
 

@@ -12,7 +12,7 @@ import java.util.Set;
  * A Kubernetes Node.
  *
  * @param labels all labels
- * @param taints all taints; a cordoned machine has {@link Taint#CORDON}
+ * @param taints all taints; a cordoned Kubernetes node has {@link Taint#CORDON}
  */
 public record Machine(Map<String, String> labels, List<Taint> taints) {
 
@@ -43,7 +43,7 @@ public record Machine(Map<String, String> labels, List<Taint> taints) {
 
     /**
      * Returns the taint by which somebody says that a pod with these tolerations should leave. A cordon says so to every pod. Taints for
-     * the machine's own conditions don't count, because a fault of the control plane sets them on all machines at once.
+     * the Kubernetes node's own conditions don't count, because a fault of the control plane sets them on all Kubernetes nodes at once.
      */
     public Optional<Taint> notice(List<Toleration> tolerations) {
         return taints.stream()

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 /** The result of asking one member's valkey-server. */
 public sealed interface NodeReport {
 
-    /** True if the server's machine accepted the connection, but the server did not answer. */
+    /** True if the server's Kubernetes node accepted the connection, but the server did not answer. */
     default boolean hung() {
         return this instanceof Unreachable(Unreachable.Reason reason, String _) && reason == Unreachable.Reason.HUNG;
     }

@@ -248,7 +248,7 @@ public record PodView(
         return ip.isPresent() && (phase != Phase.PENDING || trouble.isEmpty());
     }
 
-    /** True if the pod is being deleted. Its processes may still run, and never stop if their machine is cut off. */
+    /** True if the pod is being deleted. Its processes may still run, and never stop if their Kubernetes node is cut off. */
     public boolean terminating() {
         return deadline.isPresent();
     }
@@ -257,13 +257,13 @@ public record PodView(
     public enum Phase {
         /** The pod was accepted, but not all of its containers run. */
         PENDING,
-        /** The pod was placed on a machine, and its server runs. */
+        /** The pod was placed on a Kubernetes node, and its server runs. */
         RUNNING,
         /** The server ended with exit code 0. */
         SUCCEEDED,
         /** The server ended with another exit code, or the pod was evicted. */
         FAILED,
-        /** Kubernetes can't get the pod's state from its machine. */
+        /** Kubernetes can't get the pod's state from its Kubernetes node. */
         UNKNOWN
     }
 
@@ -274,15 +274,15 @@ public record PodView(
         String message();
     }
 
-    /** The scheduler found no machine for the pod. The message is that of the condition {@code PodScheduled=False}. */
+    /** The scheduler found no Kubernetes node for the pod. The message is that of the condition {@code PodScheduled=False}. */
     public record Unschedulable(String message) implements Trouble {}
 
     /** The kubelet can't start a container. The reason is Kubernetes' own, for instance {@code ErrImagePull}. */
     public record Waiting(String reason, String message) implements Trouble {}
 
     /**
-     * The pod was placed on a machine, but the kubelet there has not reported it yet: {@code status.startTime} is
-     * missing. This is normal for a moment. It lasts if the machine has just died.
+     * The pod was placed on a Kubernetes node, but the kubelet there has not reported it yet: {@code status.startTime} is
+     * missing. This is normal for a moment. It lasts if the Kubernetes node has just died.
      */
     public record Unclaimed(String message) implements Trouble {}
 
@@ -337,7 +337,7 @@ public record PodView(
     /**
      * Why a pod does not have its new size yet.
      *
-     * @param refused true if the machine has no room for it, now or ever. Otherwise the kubelet is at it.
+     * @param refused true if the Kubernetes node has no room for it, now or ever. Otherwise the kubelet is at it.
      * @param message the explanation of the kubelet; may be empty
      */
     public record Delay(boolean refused, String message) {}

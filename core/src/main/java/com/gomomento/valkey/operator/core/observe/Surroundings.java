@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record Surroundings(Map<String, Machine> machines, List<String> otherBudgets, boolean heldByFinalizer) {
 
-    /** For adapters that know nothing of this. Then no member leaves its machine by itself. */
+    /** For adapters that know nothing of this. Then no member leaves its Kubernetes node by itself. */
     public static final Surroundings UNKNOWN = new Surroundings(Map.of(), List.of(), false);
 
     /** Copies the collections, unless they are immutable. */
@@ -22,7 +22,7 @@ public record Surroundings(Map<String, Machine> machines, List<String> otherBudg
         otherBudgets = List.copyOf(otherBudgets);
     }
 
-    /** Returns the machine that a pod was placed on, if it is known. */
+    /** Returns the Kubernetes node that a pod was placed on, if it is known. */
     public Optional<Machine> machineOf(PodView pod) {
         return pod.machine().map(machines::get);
     }

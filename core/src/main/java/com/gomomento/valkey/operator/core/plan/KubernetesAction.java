@@ -81,7 +81,7 @@ public sealed interface KubernetesAction extends Action {
      * @param spec what the pod is made from, with the directives that the server starts with
      * @param template fingerprint of the inputs, for the pod's annotation
      * @param aclFile fingerprint of the ACL file that the pod will read, for its annotation
-     * @param avoids names of machines on which the pod must not run
+     * @param avoids names of Kubernetes nodes on which the pod must not run
      */
     record CreateMember(
             NodeName name,
@@ -105,7 +105,7 @@ public sealed interface KubernetesAction extends Action {
             this(name, shard, ordinal, replaces, spec, template, aclFile, List.of());
         }
 
-        /** Returns a copy that avoids these machines, too. */
+        /** Returns a copy that avoids these Kubernetes nodes, too. */
         public CreateMember avoiding(Collection<String> machines) {
             return new CreateMember(
                     name,

@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * @param endings pods that were seen to end or to be deleted, by name; kept while their ValkeyNode exists
  * @param silentSince members that do not answer, and do not say either that they load their data; also members whose pods no
  *     kubelet has noticed
- * @param hungSince silent members whose machines accept connections all the same, and that their replicas have lost, too
+ * @param hungSince silent members whose Kubernetes nodes accept connections all the same, and that their replicas have lost, too
  * @param unreachedSince members that are starting and have never answered, though nothing is known to be wrong with them
  * @param missedSince primaries that are gone and that replicas still look for, by node id
  * @param crashes deaths of members soon after their start, by shard
@@ -291,7 +291,7 @@ public record Ledger(
     }
 
     /**
-     * Steps of one kind that failed in a row, such as the hand-overs of one primary. A wait counts as one, noticed when it began.
+     * Steps of one kind that failed in a row, such as the planned failovers of one primary. A wait counts as one, noticed when it began.
      *
      * @param count how many, 1 or more
      * @param noticedAt when the last failure was noticed

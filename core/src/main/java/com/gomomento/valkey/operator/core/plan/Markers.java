@@ -64,10 +64,15 @@ public final class Markers {
     /** Annotation: fingerprint of the access files that the pod was made for, or whose users its server has listed since. */
     public static final String ACCESS = PREFIX + "access";
 
-    /** Annotation: machines on which the pod must not run, between spaces. Mostly empty, and missing on pods of earlier releases. */
+    /**
+     * Annotation: Kubernetes nodes on which the pod must not run, between spaces. Mostly empty, and missing on pods of earlier releases.
+     */
     public static final String AVOIDS = PREFIX + "avoids";
 
-    /** Annotation: when the operator last tried to move the member away from others, in seconds since 1970, and among which machines. */
+    /**
+     * Annotation: when the operator last tried to move the member away from others, in seconds since 1970, and among which Kubernetes
+     * nodes.
+     */
     public static final String MOVE_TRIED = PREFIX + "move-tried";
 
     /** Annotation: the pod, or the ValkeyCluster, was made by v0.6 and has been adopted. */

@@ -110,7 +110,7 @@ final class NextLedger {
 
     /**
      * Keeps an accepted answer until the pod's annotation notes the change, and a refusal while another member would be sent the
-     * same change. If the server that refused is gone, the others are asked anew: its machine's limits may have been the reason.
+     * same change. If the server that refused is gone, the others are asked anew: its Kubernetes node's limits may have been the reason.
      */
     private static SortedMap<NodeName, Ledger.DirectivesAnswer> directives(Situation situation) {
         SortedMap<NodeName, Ledger.DirectivesAnswer> answers =

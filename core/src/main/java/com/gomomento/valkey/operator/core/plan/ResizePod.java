@@ -8,7 +8,7 @@ import java.time.Duration;
 /**
  * Change how much CPU and memory the server of a living pod may use. Its process runs on. Requests and limits stay equal.
  *
- * <p>The API server only notes the new amounts. Whether the machine has room for them, and when they are in force, shows in
+ * <p>The API server only notes the new amounts. Whether the Kubernetes node has room for them, and when they are in force, shows in
  * {@link PodView#sizing}.
  *
  * @param name the pod

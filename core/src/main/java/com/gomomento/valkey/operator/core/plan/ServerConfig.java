@@ -152,7 +152,7 @@ public final class ServerConfig {
      *
      * <ol>
      *   <li>How much memory the server uses, and how much of it for replicas.
-     *   <li>A primary that is told to end hands over first, for example when its machine is drained. Otherwise the shard would
+     *   <li>A primary that is told to end hands over first, for example when its Kubernetes node is drained. Otherwise the shard would
      *       wait for an election.
      *   <li>A slot migration may end with a short pause while some writes are still on their way. Otherwise it would need a pause
      *       by chance, and might never end.

@@ -140,7 +140,7 @@ public sealed interface ValkeyAction extends Action {
         public enum Mode {
             /** The primary is alive. It pauses its clients and hands over every byte. */
             GRACEFUL,
-            /** Like {@link #GRACEFUL}, done so that no machine has most primaries. */
+            /** Like {@link #GRACEFUL}, done so that no Kubernetes node has most primaries. */
             SPREAD,
             /** The primary is dead and too few primaries are left to vote ({@code TAKEOVER}). */
             TAKEOVER

@@ -54,7 +54,8 @@ public record Suspect(NodeName name, NodeId id, SortedSet<NodeName> siblings, So
     }
 
     /**
-     * True if a kubelet saw the pod's server end. The phase alone does not say so: Kubernetes also calls the pods of a deleted Node Failed.
+     * True if a kubelet saw the pod's server end. The phase alone does not say so: Kubernetes also calls the pods of a deleted Node
+     * object Failed.
      */
     public static boolean wasSeenToEnd(PodView pod) {
         return pod.finished()

@@ -42,7 +42,7 @@ class ConfigurationPageTest {
                 .collect(Collectors.joining("-"));
         String answer = OwnedDirectives.owns(row.name())
                 ? (OwnedDirectives.IGNORED.contains(row.name()) ? "ignored |" : "refused |")
-                : (row.live() ? "live | " : "roll | ") + Syntax.allowed(row);
+                : (row.live() ? "live | " : "rolling update | ") + Syntax.allowed(row);
         return "| " + names + " | " + releases + " | " + answer + " |\n";
     }
 }

@@ -111,7 +111,7 @@ class ProgressMessageTest {
         }
         assertThat(scene.plan().status().nodes())
                 .extracting(ClusterStatus.Node::slots)
-                .containsExactly("1,3,5,7,...(5456)", "", "5461-10921", "", "10922-16383", "");
+                .containsExactly("1,3,5,7,... (5456 slots)", "", "5461-10921", "", "10922-16383", "");
     }
 
     private SceneNode newShard() {

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.scene.Scene;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,15 @@ class ServerConfigTest {
             assertThat(template("1", "1Gi", List.of(), SPOT, toleration(key, Optional.of("Exists"))))
                     .isEqualTo(made);
         }
+    }
+
+    @Test
+    void serversLogToStandardOutputAtTheirOwnLevelUnlessTheUserSetsOne() {
+        Scene scene = Scene.active(1, 0);
+        assertThat(ServerConfig.file() + ServerConfig.arguments(scene.spec()) + ServerConfig.directives(scene.spec()))
+                .doesNotContain("logfile", "loglevel");
+        scene.directives.put("loglevel", "verbose");
+        assertThat(ServerConfig.directives(scene.spec())).containsPattern("(?m)^loglevel \"?verbose");
     }
 
     @Test

@@ -99,6 +99,12 @@ class LoadLoopTest implements LoadPort, ValkeyPort {
     }
 
     @Test
+    void samplesAreTakenEveryThirtySeconds() {
+        rounds(2);
+        assertThat(sampledAt).hasSize(6).allSatisfy((_, at) -> assertThat(at).isEqualTo(Scene.NOW.plusSeconds(60)));
+    }
+
+    @Test
     void aClockThatIsSetBackGivesNoAbsurdRate() {
         rounds(1);
         serversClock = Duration.ofSeconds(-29);

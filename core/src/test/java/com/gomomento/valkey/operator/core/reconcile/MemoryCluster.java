@@ -51,6 +51,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
     public Optional<String> tlsSecret = Optional.empty();
     public Optional<AclFile> aclFile = Optional.of(scene.accessFile());
     public Optional<MountedCertificates> mounted = Optional.empty();
+    public Optional<ClusterStatus> status = Optional.empty();
     public boolean apiServerConfirms = true;
     public ActionResult ofWrites = new ActionResult.Applied();
     public Optional<UsersPort> users = Optional.empty();
@@ -169,6 +170,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
 
     @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+        this.status = Optional.of(status);
         return new ActionResult.AlreadyDone();
     }
 

@@ -44,7 +44,7 @@ public final class Mirror {
     final KindCache<LabelSelector> otherBudgets;
     private final KindCache<Machine> machines;
 
-    /** All steps share one copy until a machine changes. */
+    /** All steps share one copy until a Kubernetes node changes. */
     private Optional<Map<String, Machine>> machinesByName = Optional.empty();
 
     public Mirror() {

@@ -56,7 +56,7 @@ final class ExporterContainer {
         container.put("restartPolicy", "Always");
         container.put("env", environment(spec, login));
         container.put("ports", List.of(Map.of("name", "metrics", "containerPort", PORT)));
-        // The server waits for this probe. So an exporter that can't run stops a roll at its first pod.
+        // The server waits for this probe. So an exporter that can't run stops a rolling update at its first pod.
         container.put(
                 "startupProbe", Map.of("tcpSocket", Map.of("port", PORT), "periodSeconds", 1, "failureThreshold", 30));
         container.put("resources", PodTemplate.resources(exporter.cpu(), exporter.memory()));

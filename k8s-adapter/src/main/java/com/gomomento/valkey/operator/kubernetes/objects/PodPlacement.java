@@ -21,17 +21,19 @@ final class PodPlacement {
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    /** A copy of the same data counts as much against a machine as twenty other members of the cluster. */
+    /** A copy of the same data counts as much against a Kubernetes node as twenty other members of the cluster. */
     private static final int SHARD_WEIGHT = 100;
 
     private static final int CLUSTER_WEIGHT = 5;
 
-    /** A new replica on a machine without primaries can take one over later. Elsewhere it would have to be copied once more. */
+    /** A new replica on a Kubernetes node without primaries can take one over later. Elsewhere it would have to be copied once more. */
     private static final int PRIMARY_WEIGHT = 10;
 
     private PodPlacement() {}
 
-    /** Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on machines without a zone label. */
+    /**
+     * Keeps members apart by anti-affinity, too, because the scheduler ignores all soft spread on Kubernetes nodes without a zone label.
+     */
     static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
         Placement placement = member.spec().placement();
         SortedMap<String, String> primaries = Markers.selector(key);
@@ -78,7 +80,7 @@ final class PodPlacement {
         return required ? pods : Map.of("weight", term.weight(), "podAffinityTerm", pods);
     }
 
-    /** A machine has to meet only one required term, so each of the user's gets the operator's requirements, too. */
+    /** A Kubernetes node has to meet only one required term, so each of the user's gets the operator's requirements, too. */
     private static Map<String, Object> machines(List<Map<String, Object>> ofUser, CreateMember member) {
         SortedMap<String, Object> term = new TreeMap<>();
         List<String> zones = member.spec().placement().zones();
@@ -115,7 +117,7 @@ final class PodPlacement {
     }
 
     /**
-     * Spreads a shard's members over zones, as strictly as the spec says, and over machines where possible.
+     * Spreads a shard's members over zones, as strictly as the spec says, and over Kubernetes nodes where possible.
      *
      * <p>If the spec requires different zones for each shard, the whole cluster is also spread evenly where possible.
      * Otherwise all primaries could end up in one zone.
@@ -160,7 +162,7 @@ final class PodPlacement {
                 topology,
                 "whenUnsatisfiable",
                 whenUnsatisfiable,
-                // Ignore zones whose machines are all tainted, because no member can run there.
+                // Ignore zones whose Kubernetes nodes are all tainted, because no member can run there.
                 "nodeTaintsPolicy",
                 "Honor",
                 "labelSelector",

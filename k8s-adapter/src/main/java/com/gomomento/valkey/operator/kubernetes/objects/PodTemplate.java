@@ -48,8 +48,8 @@ public final class PodTemplate {
     private static final int GRACE_SECONDS = 30;
 
     /**
-     * Allows machines that are tainted for ARM64. v0.6 set this too, and its users have no other way to reach such
-     * machines.
+     * Allows Kubernetes nodes that are tainted for ARM64. v0.6 set this too, and its users have no other way to reach such
+     * Kubernetes nodes.
      */
     static final Toleration ARM64 = new Toleration(
             Optional.of("kubernetes.io/arch"),

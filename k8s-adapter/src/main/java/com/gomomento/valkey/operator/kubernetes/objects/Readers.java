@@ -219,7 +219,7 @@ public final class Readers {
     }
 
     public static Machine machine(KubeObject node) {
-        // Thousands of machines have the same few labels.
+        // Thousands of Kubernetes nodes have the same few labels.
         Map<String, String> labels = new HashMap<>();
         node.metadata().texts("labels").forEach((name, value) -> labels.put(name.intern(), value.intern()));
         // The taint of a cordon follows its field a moment later.

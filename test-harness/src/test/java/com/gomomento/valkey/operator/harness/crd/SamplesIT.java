@@ -59,7 +59,13 @@ class SamplesIT {
         List<GenericKubernetesResource> objects = objects(sample);
 
         assertThat(objects).isNotEmpty();
-        for (GenericKubernetesResource object : objects) {
+        // CommandsIT applies the NetworkPolicy of the production cluster, and creates its namespace.
+        for (GenericKubernetesResource object : objects.stream()
+                .filter(object -> !object.getKind().equals("NetworkPolicy"))
+                .toList()) {
+            if (object.getMetadata().getNamespace() != null) {
+                object.getMetadata().setNamespace("default");
+            }
             GenericKubernetesResource stored = tryApply(object);
             assertThat(stored.getAdditionalProperties()).containsKey("spec");
         }

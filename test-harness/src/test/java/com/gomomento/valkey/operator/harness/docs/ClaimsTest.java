@@ -3,28 +3,21 @@ package com.gomomento.valkey.operator.harness.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The list of promises names only tests that exist. */
+/** Each claim about logging and monitoring names the test methods that fail when it becomes false. */
 class ClaimsTest {
+    private static final List<String> LIST = Pages.lines("test-harness/src/test/resources/claims.txt");
+
     @Test
-    void eachClaimHasItsTest() throws IOException {
-        List<String> missing = new ArrayList<>(Pages.lines("test-harness/src/test/resources/claims.txt").stream()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> line.substring(0, line.indexOf(' ')) + ".java")
-                .toList());
-        assertThat(missing).isNotEmpty();
-        for (String module : List.of("logging", "test-harness")) {
-            try (Stream<Path> files = Files.walk(Pages.ROOT.resolve(module).resolve("src/test"))) {
-                missing.removeAll(
-                        files.map(file -> file.getFileName().toString()).toList());
-            }
-        }
-        assertThat(missing).isEmpty();
+    void eachClaimHasATestThatRuns() throws IOException {
+        assertThat(LIST)
+                .filteredOn(line -> line.startsWith("- "))
+                .isNotEmpty()
+                .doesNotHaveDuplicates()
+                .allSatisfy(claim ->
+                        assertThat(LIST.get(LIST.indexOf(claim) + 1)).as(claim).matches(" {4}\\w+\\.\\w+"));
+        ListedTests.assertAllRun(LIST);
     }
 }

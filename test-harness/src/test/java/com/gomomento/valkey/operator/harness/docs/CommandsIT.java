@@ -26,12 +26,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command that a page shows is run, in the order of the pages, against this instance; those that would end it or are
- * this run themselves are on a list, each with its reason. One of them restarts the operator.
+ * Every command that a page shows is run against this instance, and must print what the page shows after it. Those that would end the
+ * instance or are this run themselves are on a list, each with its reason. The commands restart the operator and drain a Kubernetes node.
  */
 @ScenarioTest
 @DisturbsKubernetes
@@ -39,6 +40,9 @@ class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
     private static final int LIMIT_S = 150;
+    private static final int LOOKS = 60;
+    private static final Pattern ONLY_READS =
+            Pattern.compile("kubectl (-n \\S+ )?(get|events|valkey (status|explain)) .*");
 
     /** Commands that are not run here, and why that proves them all the same. */
     private static final Map<String, String> NOT_HERE = Map.of(
@@ -77,7 +81,9 @@ class CommandsIT {
     @Test
     void doWhatThePagesSay(Scenario scenario) throws IOException, InterruptedException {
         LocalCluster instance = scenario.bench().cluster();
-        scenario.bench().kubectl().run("apply", "-f", sample().toString());
+        for (String shared : List.of("deploy", "examples")) {
+            Files.createSymbolicLink(folder.resolve(shared), Pages.ROOT.resolve(shared));
+        }
         ValkeyClusterHandle myCluster = clusterOfTheLogPage(scenario);
 
         try {
@@ -96,16 +102,21 @@ class CommandsIT {
                     .getImage();
             List<String> failures = new ArrayList<>();
             int run = 0;
-            for (String command : commands()) {
-                if (!NOT_HERE.containsKey(command)
-                        && !NEEDS_DOCKER.matcher(command).matches()) {
-                    failures.addAll(
-                            run(instance, command.replace(POD_ON_THE_PAGE, pod).replace(IMAGE_ON_THE_PAGE, image)));
-                    run++;
+            for (Pages.Block block : blocks()) {
+                Optional<String> file = block.file().filter(name -> !name.contains("/"));
+                if (file.isPresent()) {
+                    Files.writeString(folder.resolve(file.get()), block.commands());
                 }
+                List<String> commands = commands(block).stream()
+                        .filter(command -> !NOT_HERE.containsKey(command)
+                                && !NEEDS_DOCKER.matcher(command).matches())
+                        .map(command -> command.replace(POD_ON_THE_PAGE, pod).replace(IMAGE_ON_THE_PAGE, image))
+                        .toList();
+                failures.addAll(run(instance, block, commands));
+                run += commands.size();
             }
             assertThat(failures).isEmpty();
-            assertThat(run).as("commands that were run").isGreaterThan(10);
+            assertThat(run).as("commands that were run").isGreaterThan(100);
 
         } finally {
             restore(scenario);
@@ -119,7 +130,8 @@ class CommandsIT {
             for (Pages.Block block : Pages.blocks(page, "yaml")) {
                 if (block.commands().contains("apiVersion:")) {
                     Path file = folder.resolve("manifest-" + applied + ".yaml");
-                    Files.writeString(file, block.commands());
+                    // The namespace of the production cluster exists only while its page is followed.
+                    Files.writeString(file, block.commands().replace("namespace: shop", "namespace: default"));
                     scenario.bench().kubectl().run("apply", "--dry-run=server", "-f", file.toString());
                     applied++;
                 }
@@ -130,13 +142,22 @@ class CommandsIT {
 
     @Test
     void onlyWhatThePagesShowIsExcused() {
-        assertThat(commands()).containsAll(NOT_HERE.keySet());
+        assertThat(blocks().stream().flatMap(block -> commands(block).stream())).containsAll(NOT_HERE.keySet());
     }
 
-    private static List<String> commands() {
-        return Pages.all().stream()
-                .flatMap(page -> Pages.blocks(page, "sh").stream())
-                .flatMap(block -> block.commands().replace("\\\n", " ").lines())
+    /** The quickstart begins without the sample cluster and ends without it. The README then creates it for all other pages. */
+    private static List<Pages.Block> blocks() {
+        return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
+                .distinct()
+                .flatMap(page -> Pages.blocks(page).stream())
+                .toList();
+    }
+
+    private static List<String> commands(Pages.Block block) {
+        return block.commands()
+                .replace("\\\n", " ")
+                .lines()
+                .filter(_ -> block.language().equals("sh"))
                 .map(line -> line.replaceFirst("(^| +)# .*", "").strip())
                 .filter(line -> !line.isEmpty())
                 .toList();
@@ -170,27 +191,57 @@ class CommandsIT {
         return lines.stream().map(OperatorLog.Line::text).collect(Collectors.joining("\n")) + "\n" + warning + "\n";
     }
 
-    /** Runs it as a user would, from the root of the checkout; a sentence if it fails. */
-    private List<String> run(LocalCluster instance, String command) throws IOException, InterruptedException {
+    /** Runs the commands of a block, and returns a sentence for each thing that went wrong. */
+    private List<String> run(LocalCluster instance, Pages.Block block, List<String> commands)
+            throws IOException, InterruptedException {
+        List<String> failures = new ArrayList<>();
+        StringBuilder printed = new StringBuilder();
+        for (String command : commands) {
+            printed.append(run(instance, command, failures));
+        }
+        String shown = Pages.output(block).map(Pages.Block::commands).orElse("");
+        // Like a reader, look again if the operator has not got that far yet.
+        for (int look = 0;
+                look < LOOKS
+                        && failures.isEmpty()
+                        && !ShownOutput.missing(shown, printed.toString()).isEmpty()
+                        && ONLY_READS.matcher(commands.getLast()).matches();
+                look++) {
+            Thread.sleep(Duration.ofSeconds(1));
+            printed.append(run(instance, commands.getLast(), failures));
+        }
+        List<String> missing = ShownOutput.missing(shown, printed.toString());
+        if (!missing.isEmpty()) {
+            failures.add(block + " shows " + missing + ", but its commands printed: " + printed);
+        }
+        return failures;
+    }
+
+    /** Runs one command as a user would, and returns what it has printed. */
+    private String run(LocalCluster instance, String command, List<String> failures)
+            throws IOException, InterruptedException {
         String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
         String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("deploy/plugin").toAbsolutePath() + "; " + here;
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", withPlugin)
-                // Keys and certificates stay out of the checkout.
-                .directory((command.matches(".*\\.key\\b.*") ? folder : Pages.ROOT).toFile())
+                // Keys, certificates and the reader's own manifests stay out of the checkout.
+                .directory((command.startsWith("./dev ") ? Pages.ROOT : folder).toFile())
                 .redirectInput(command.startsWith("jq ") ? folder.resolve("log").toFile() : new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
         if (!process.waitFor(LIMIT_S + 10L, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            return List.of(here + " did not end within " + LIMIT_S + " s");
+            failures.add(here + " did not end within " + LIMIT_S + " s");
+            return "";
         }
         String said = Files.readString(output, StandardCharsets.UTF_8);
         if (process.exitValue() != 0) {
-            return List.of(here + " exited with " + process.exitValue() + ": " + said);
+            failures.add(here + " exited with " + process.exitValue() + ": " + said);
+        } else if (said.isBlank()) {
+            failures.add(here + " printed nothing");
         }
-        return said.isBlank() ? List.of(here + " printed nothing") : List.of();
+        return said + "\n";
     }
 
     private static Path sample() {
@@ -208,9 +259,12 @@ class CommandsIT {
                         "-n",
                         "default",
                         "valkeycluster/secure",
+                        "valkeycluster/legacy",
                         "job/secure-benchmark",
                         "secret/secure-tls",
-                        "secret/shop-password");
+                        "secret/shop-password",
+                        "namespace/shop");
+        scenario.bench().kubectl().run("uncordon", "node3");
         scenario.bench().client().namespaces().withName("my-app").delete();
         scenario.bench()
                 .kubectl()

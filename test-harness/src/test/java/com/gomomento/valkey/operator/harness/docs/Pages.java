@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The pages that people read, and what is in them. */
@@ -21,9 +22,19 @@ final class Pages {
      *
      * @param page relative to the checkout
      * @param line where it begins, from 1
-     * @param commands as they stand there
+     * @param language such as {@code sh}
+     * @param commands its lines, without the indentation of the block
      */
-    record Block(String page, int line, String commands) {
+    record Block(String page, int line, String language, String commands) {
+
+        /** Returns the file that a manifest names in a comment on its first line. */
+        Optional<String> file() {
+            return commands.lines()
+                    .findFirst()
+                    .filter(first -> language.equals("yaml") && first.matches("# \\S+\\.yaml"))
+                    .map(first -> first.substring(2));
+        }
+
         @Override
         public String toString() {
             return page + ":" + line;
@@ -56,23 +67,35 @@ final class Pages {
 
     /** The blocks in this language, such as {@code sh} or {@code yaml}. */
     static List<Block> blocks(String page, String language) {
+        return blocks(page).stream()
+                .filter(block -> block.language().equals(language))
+                .toList();
+    }
+
+    /** All blocks, in their order. */
+    static List<Block> blocks(String page) {
         List<Block> blocks = new ArrayList<>();
-        StringBuilder commands = new StringBuilder();
-        int begin = 0;
-        int number = 0;
-        for (String line : lines(page)) {
-            number++;
-            if (begin == 0 && line.strip().equals("```" + language)) {
-                begin = number;
-            } else if (begin > 0 && line.strip().equals("```")) {
-                blocks.add(new Block(page, begin, commands.toString()));
-                commands.setLength(0);
-                begin = 0;
-            } else if (begin > 0) {
-                commands.append(line).append('\n');
+        List<String> lines = lines(page);
+        int begin = -1;
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).strip().startsWith("```") && begin < 0) {
+                begin = i;
+            } else if (lines.get(i).strip().startsWith("```")) {
+                String text = String.join("\n", lines.subList(begin + 1, i)).stripIndent();
+                blocks.add(new Block(page, begin + 1, lines.get(begin).strip().substring(3), text + "\n"));
+                begin = -1;
             }
         }
         return blocks;
+    }
+
+    /** Returns the output that a page shows for a block of commands: a block of text with no other between the two. */
+    static Optional<Block> output(Block commands) {
+        return blocks(commands.page()).stream()
+                .filter(block -> block.line() > commands.line())
+                .findFirst()
+                .filter(next ->
+                        commands.language().equals("sh") && next.language().equals("text"));
     }
 
     /** A page's lines without blocks of code. */

@@ -111,24 +111,59 @@ class PagesTest {
         Map<String, String> pages = Map.of(
                 "sh", ".*", // CommandsIT runs it
                 "yaml", ".*", // CommandsIT applies it
-                "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, SimulationTest
+                "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, SimulationTest; elsewhere the output
+                // of commands
                 "java", "docs/dev/EMBEDDING\\.md", // SimulationTest
                 "json", "docs/user/LOGGING\\.md"); // LoggingPageTest
         List<String> untested = new ArrayList<>();
         for (String page : Pages.all()) {
-            boolean inside = false;
-            for (String line : Pages.lines(page)) {
-                if (line.strip().startsWith("```")) {
-                    inside = !inside;
-                    if (inside && !page.matches(pages.getOrDefault(line.strip().substring(3), ""))) {
-                        untested.add(page + ": " + line.strip());
-                    }
-                } else if (!inside && line.matches(" {4}+(\\./dev|kubectl|git) .*")) {
-                    untested.add(page + ": " + line.strip());
-                }
-            }
+            List<Pages.Block> blocks = new ArrayList<>(Pages.blocks(page));
+            blocks.removeAll(Pages.blocks(page, "sh").stream()
+                    .flatMap(commands -> Pages.output(commands).stream())
+                    .toList());
+            blocks.stream()
+                    .filter(block -> !page.matches(pages.getOrDefault(block.language(), "")))
+                    .forEach(block -> untested.add(block.toString()));
+            Pages.prose(page).stream()
+                    .filter(line -> line.matches(" {4}+(\\./dev|kubectl|git) .*"))
+                    .forEach(line -> untested.add(page + ": " + line.strip()));
         }
         assertThat(untested).as("blocks that no test reads").isEmpty();
+    }
+
+    @Test
+    void aManifestThatNamesAShippedFileIsThatFile() {
+        assertThat(Pages.all().stream()
+                        .flatMap(page -> Pages.blocks(page, "yaml").stream())
+                        .filter(block ->
+                                block.file().filter(name -> name.contains("/")).isPresent()))
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(block.commands().lines().skip(1))
+                        .as(block.toString())
+                        .containsExactlyElementsOf(Pages.lines(block.file().orElseThrow()).stream()
+                                .dropWhile(line -> line.startsWith("#"))
+                                .toList()));
+    }
+
+    /** The manual says "Kubernetes node", "pod", "rolling update", "planned failover", "full sync" and "cluster-scoped". */
+    @Test
+    void theManualHasNoPrivateWords() {
+        Pattern own =
+                Pattern.compile("\\b(machines?|members?|menu|rolls?|hand-overs?|full cop(y|ies)|(its|a|the) Node)\\b");
+        assertThat(Pages.all().stream()
+                        .filter(page -> page.startsWith("docs/user/"))
+                        .flatMap(page -> Pages.prose(page).stream()
+                                .map(line -> page + ": " + CODE.matcher(line).replaceAll(""))))
+                .filteredOn(line -> own.matcher(line).find())
+                .isEmpty();
+    }
+
+    @Test
+    void theReadmeLinksEveryPageOfTheManual() {
+        String readme = String.join("\n", Pages.lines("README.md"));
+        assertThat(Pages.all())
+                .filteredOn(page -> page.startsWith("docs/user/") && !readme.contains("(" + page + ")"))
+                .isEmpty();
     }
 
     @Test

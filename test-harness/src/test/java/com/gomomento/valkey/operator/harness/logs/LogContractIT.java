@@ -54,6 +54,10 @@ class LogContractIT {
             beats(scenario.bench(), second, 1, 1);
             steps(scenario.bench(), first, 4);
             steps(scenario.bench(), second, 1);
+            String pod = second.pods().getFirst().getMetadata().getName();
+            assertThat(scenario.bench().kubectl().run("-n", other, "logs", pod))
+                    .as("the server's own log")
+                    .contains("Ready to accept connections");
         } finally {
             scenario.bench().client().namespaces().withName(other).delete();
         }

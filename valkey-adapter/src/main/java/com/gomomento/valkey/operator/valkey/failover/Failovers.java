@@ -24,7 +24,7 @@ import java.util.function.Function;
 
 /** Notices the end of primaries, and asks the quick questions that prove it. */
 public final class Failovers implements FailoverPort {
-    /** A port of a living machine answers within a millisecond. */
+    /** A port of a living Kubernetes node answers within a millisecond. */
     private static final Duration PORT = Duration.ofMillis(100);
 
     /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */

@@ -124,7 +124,7 @@ public final class UnprovenSpec {
             case PodView.Unschedulable(String message) -> Optional.of(message);
             case PodView.Waiting(String reason, String message) ->
                 Optional.of(reason + (message.isBlank() ? "" : ": " + message));
-            // A machine that is gone says nothing about the new spec.
+            // A Kubernetes node that is gone says nothing about the new spec.
             case PodView.Unclaimed ignored -> Optional.empty();
         });
     }

@@ -144,7 +144,7 @@ public record Member(
                 .isPresent();
     }
 
-    /** True if the pod was placed on a machine whose kubelet has not noticed it yet. */
+    /** True if the pod was placed on a Kubernetes node whose kubelet has not noticed it yet. */
     public boolean unclaimed() {
         return vitality == Vitality.STARTING
                 && pod.flatMap(PodView::trouble)
@@ -187,7 +187,7 @@ public record Member(
         return pod.filter(view -> view.ready() || view.exit().isPresent()).isPresent();
     }
 
-    /** True if the machine accepts connections to the server, but the server does nothing. */
+    /** True if the Kubernetes node accepts connections to the server, but the server does nothing. */
     public boolean hangs() {
         return silent() && report.hung();
     }
@@ -200,12 +200,12 @@ public record Member(
         return lost() && pod.map(PodView::finished).orElse(true);
     }
 
-    /** Returns the machine that the pod was placed on, if it was placed. */
+    /** Returns the Kubernetes node that the pod was placed on, if it was placed. */
     public Optional<String> machine() {
         return pod.flatMap(PodView::machine);
     }
 
-    /** Returns the machines on which the pod was not allowed to run. */
+    /** Returns the Kubernetes nodes on which the pod was not allowed to run. */
     public List<String> avoids() {
         return pod.map(view -> view.annotations().get(Markers.AVOIDS))
                 .filter(names -> !names.isEmpty())

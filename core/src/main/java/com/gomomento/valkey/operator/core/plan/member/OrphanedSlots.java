@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public final class OrphanedSlots {
 
-    /** After this time gossip has reached every node, and every hand-over is long over. */
+    /** After this time gossip has reached every node, and every planned failover is long over. */
     private static final Duration SETTLED = Duration.ofSeconds(20);
 
     private OrphanedSlots() {}

@@ -51,9 +51,8 @@ public final class ForgetRule implements Rule {
             }
             draft.because(
                     Reason.Kind.PROGRESS,
-                    "running CLUSTER FORGET for "
-                            + was.map(name -> "the removed pod " + name)
-                                    .orElse("the node id " + id + ", which no pod has"));
+                    was.map(name -> "running CLUSTER FORGET for the removed pod " + name)
+                            .orElse("running CLUSTER FORGET for the node id " + id + ", which no pod has"));
             for (Member teller : situation.live()) {
                 Reachable answer = teller.answer().orElseThrow();
                 if (!answer.view().lists(id)) {

@@ -69,7 +69,7 @@ public final class BudgetRule implements Rule {
                         .isPresent();
     }
 
-    /** True if the operator empties a machine by itself. If it can't, an eviction is the second best way. */
+    /** True if the operator empties a Kubernetes node by itself. If it can't, an eviction is the second best way. */
     private static boolean isMovingAway(Situation situation, Draft draft) {
         return situation.live().stream()
                         .anyMatch(member -> situation.inputs().notice(member).isPresent())

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gap: one machine has all copies of a shard, or most primaries, and no hand-over mends that.
+ * Gap: one Kubernetes node has all copies of a shard, or most primaries, and no planned failover mends that.
  *
  * <p>Action: create a successor that must run elsewhere. If it finds no room, it leaves again, and the next try waits.
  *
- * <p>Evidence: nothing else differs from the spec, and enough machines fit the placement.
+ * <p>Evidence: nothing else differs from the spec, and enough Kubernetes nodes fit the placement.
  *
  * <p>Guard: the name derives from the old member, so deciding twice creates one.
  *

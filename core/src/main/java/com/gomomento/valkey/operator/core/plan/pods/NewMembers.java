@@ -67,7 +67,7 @@ public final class NewMembers {
                         .withDirectives(situation.inputs().directives().forNew()),
                 situation.inputs().templates().of(shard.id()),
                 situation.inputs().accessFile().orElseThrow().fingerprint(),
-                // The successor of a lost member takes any machine. It can move on later.
+                // The successor of a lost member takes any Kubernetes node. It can move on later.
                 replaces.map(old -> situation.members().get(old))
                         .filter(old -> old.live() && !old.outlivesPod())
                         .flatMap(Member::pod)

@@ -49,7 +49,7 @@ public final class OutdatedPendingPodRule implements Rule {
         }
     }
 
-    /** True if a pod finds no machine, and avoids some that it could take by now. */
+    /** True if a pod finds no Kubernetes node, and avoids some that it could take by now. */
     private static boolean avoidsInVain(Member member, Seat seat, Situation situation) {
         return member.blocked()
                 && member.machine().isEmpty()

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gap: a member runs with another image, configuration or placement than the spec, or its machine is drained.
+ * Gap: a member runs with another image, configuration or placement than the spec, or its Kubernetes node is drained.
  *
  * <p>Action: create its successor beside it, one at a time, replicas first. Other rules do the rest.
  *
@@ -109,7 +109,7 @@ public final class RollRule implements Rule {
     /** Replaces a member of the first shard that is in order. Returns what the shards lack if none is. */
     private static Optional<String> replaceNext(Situation situation, Draft draft) {
         Optional<String> first = Optional.empty();
-        // A drain has a deadline, and a roll has none.
+        // A drain has a deadline, and a rolling update has none.
         List<Shard> shards = situation.shards().values().stream()
                 .sorted(Comparator.comparing(
                         shard -> drain(shard.standing(), situation).isEmpty()))

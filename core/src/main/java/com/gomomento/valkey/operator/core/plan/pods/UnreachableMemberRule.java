@@ -40,7 +40,7 @@ public final class UnreachableMemberRule implements Rule {
 
     private static final Duration MOST_CLAIMING = Duration.ofMinutes(2);
 
-    /** Most machines have loaded the image long before this time is over. */
+    /** Most Kubernetes nodes have loaded the image long before this time is over. */
     private static final Duration REACHING = Duration.ofMinutes(5);
 
     private static final Duration MOST_REACHING = Duration.ofMinutes(30);
@@ -117,7 +117,7 @@ public final class UnreachableMemberRule implements Rule {
     }
 
     /**
-     * Replaces a pod that has never answered, long after its creation. No network reaches the pods of its machine, or it never
+     * Replaces a pod that has never answered, long after its creation. No network reaches the pods of its Kubernetes node, or it never
      * gets an address.
      */
     private static void giveUpUnreached(Member member, Situation situation, Draft draft) {

@@ -120,7 +120,7 @@ public final class FailedHandovers {
         return situation.live().stream().filter(member -> member.follows().equals(primary.nodeId()));
     }
 
-    /** Returns a key for what may decide whether a hand-over succeeds: the replicas, the spec, and whether clients write much. */
+    /** Returns a key for what may decide whether a planned failover succeeds: the replicas, the spec, and whether clients write much. */
     private static String circumstances(Member primary, Situation situation) {
         boolean quiet = primary.answer().orElseThrow().load().bytesPerSecond() < QUIET_BYTES_PER_SECOND;
         return key(primary.liveId()) + "/"

@@ -55,7 +55,7 @@ public final class FenceRule implements Rule {
                     Reason.Kind.UNSERVED,
                     "giving up primary " + member.name()
                             + ", which neither the operator nor its replicas nor Kubernetes can reach; a replica takes over");
-            // If its machine comes back, the kubelet ends the server.
+            // If its Kubernetes node comes back, the kubelet ends the server.
             draft.act(new KubernetesAction.DeletePod(pod, GRACE_SECONDS));
         }
     }

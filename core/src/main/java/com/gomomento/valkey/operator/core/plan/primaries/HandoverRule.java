@@ -30,7 +30,7 @@ import java.util.Optional;
  */
 public final class HandoverRule implements Rule {
 
-    /** A hand-over takes some milliseconds, so the loop looks often. */
+    /** A planned failover takes some milliseconds, so the loop looks often. */
     public static final Duration POLL = Duration.ofMillis(50);
 
     @Override

@@ -16,12 +16,12 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Gap: one machine runs so many primaries that the others could elect nobody if it were lost. The whole cluster would stop for
+ * Gap: one Kubernetes node runs so many primaries that the others could elect nobody if it were lost. The whole cluster would stop for
  * minutes.
  *
- * <p>Action: hand one of its shards over to a replica on another machine.
+ * <p>Action: hand one of its shards over to a replica on another Kubernetes node.
  *
- * <p>Evidence: nothing else differs from the spec, so every replica is in sync. The other machine can still be lost afterwards.
+ * <p>Evidence: nothing else differs from the spec, so every replica is in sync. The other Kubernetes node can still be lost afterwards.
  *
  * <p>Guard: the replica still follows that primary, and its link is up.
  *
@@ -57,8 +57,8 @@ public final class SpreadRule implements Rule {
     private record Step(Member owner, Member heir) {}
 
     /**
-     * Returns the next hand-over. If the replicas of the fullest machine's shards are on full machines, too, a primary of those
-     * machines moves on first: this makes room for the one that is to come.
+     * Returns the next planned failover. If the replicas of the fullest Kubernetes node's shards are on full Kubernetes nodes, too, a
+     * primary of those Kubernetes nodes moves on first: this makes room for the one that is to come.
      */
     private static Optional<Step> step(String fullest, Crowding crowding, Situation situation) {
         Queue<String> machines = new ArrayDeque<>(Set.of(fullest));

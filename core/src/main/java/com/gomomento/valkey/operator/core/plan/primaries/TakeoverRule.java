@@ -239,7 +239,7 @@ public final class TakeoverRule implements Rule {
      * True if a silent sibling may still return. A sibling that loads does not count: it has begun to copy anew, so it has no
      * more data than others, and may take minutes.
      *
-     * @param noticed since when the primary is known to be gone. Kubernetes may report that at once when a machine is back in
+     * @param noticed since when the primary is known to be gone. Kubernetes may report that at once when a Kubernetes node is back in
      *     touch, long after its servers fell silent. Then they answer a moment later.
      */
     private static boolean betterMayReturn(Shard shard, Instant noticed, Situation situation) {

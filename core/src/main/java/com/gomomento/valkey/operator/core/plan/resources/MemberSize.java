@@ -94,7 +94,7 @@ final class MemberSize {
                         InPlaceResize.refusal(pod, ownCpu(pod, made), Long.toString(CopyRoom.noted(pod)), situation));
     }
 
-    /** Asks for more CPU as well, unless the machine has none to spare. */
+    /** Asks for more CPU as well, unless the Kubernetes node has none to spare. */
     private void resizeForCopy(Resources made, String memory) {
         String own = ownCpu(pod, made);
         long cpu = ServerConfig.limits(own, memory).cpuMillis();

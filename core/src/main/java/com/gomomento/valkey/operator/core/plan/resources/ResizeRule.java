@@ -128,7 +128,7 @@ public final class ResizeRule implements Rule {
             size.change(InPlaceResize.wanted(pod, situation));
         } else if (!copied
                 && !situation.shardOf(member).isReplacing()
-                // If only the size differs, its machine has no room for it yet, and the kubelet goes on trying.
+                // If only the size differs, its Kubernetes node has no room for it yet, and the kubelet goes on trying.
                 && !situation.inputs().differsInSizeOnly(member)) {
             new OwnSize(
                             member,

@@ -171,7 +171,7 @@ public final class Draft {
         return advice;
     }
 
-    /** Notes that a full copy from this member waits for memory. */
+    /** Notes that a full sync from this member waits for memory. */
     public void copiesFrom(Member source) {
         copySources.add(source.name());
     }

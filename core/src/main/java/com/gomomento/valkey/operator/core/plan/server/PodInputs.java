@@ -30,7 +30,7 @@ import java.util.SortedMap;
  * @param accessFile the ACL file that servers start with; empty while its passwords are unknown
  * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
- * @param surroundings the machines, of which some want their pods gone
+ * @param surroundings the Kubernetes nodes, of which some want their pods gone
  * @param restartAt pods from before this time are replaced
  */
 public record PodInputs(
@@ -103,12 +103,12 @@ public record PodInputs(
                 && directivesForNew.equals(pod.annotations().get(Markers.DIRECTIVES));
     }
 
-    /** True if a member runs, or will run, with the image, configuration and placement of the spec, and may stay on its machine. */
+    /** True if a member runs, or will run, with the image, configuration and placement of the spec, and may stay on its Kubernetes node. */
     public boolean isUpToDate(Member member) {
         return hasCurrentTemplate(member) && directives.reached(member) && !mustLeave(member);
     }
 
-    /** True if a member is replaced whatever it was made from: its machine is drained, or the user has asked for a restart. */
+    /** True if a member is replaced whatever it was made from: its Kubernetes node is drained, or the user has asked for a restart. */
     public boolean mustLeave(Member member) {
         return notice(member).isPresent()
                 || member.pod()
@@ -116,13 +116,13 @@ public record PodInputs(
                         .isPresent();
     }
 
-    /** Returns the taint because of which a member has to leave its machine. */
+    /** Returns the taint because of which a member has to leave its Kubernetes node. */
     public Optional<Machine.Taint> notice(Member member) {
         return member.pod()
                 .flatMap(pod -> surroundings.machineOf(pod).flatMap(machine -> machine.notice(pod.tolerations())));
     }
 
-    /** Returns the machines that a pod like this one would have to leave, and on which the scheduler would put it all the same. */
+    /** Returns the Kubernetes nodes that a pod like this one would have to leave, and on which the scheduler would put it all the same. */
     public List<String> traps(PodView like) {
         return surroundings.machines().entrySet().stream()
                 .filter(machine -> machine.getValue().notice(like.tolerations()).isPresent()

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tells whether a primary has the memory to be copied. It forks for each full copy, to a new replica or of slots that leave. While the
+ * Tells whether a primary has the memory to be copied. It forks for each full sync, to a new replica or of slots that leave. While the
  * copy lasts, each page that clients write to is held twice. If its container has no room for that, the kernel kills the primary.
  */
 public final class CopyRoom {
@@ -59,7 +59,7 @@ public final class CopyRoom {
         return needed(held(source), source, situation);
     }
 
-    /** Returns how many seconds a full copy from a live member should take. */
+    /** Returns how many seconds a full sync from a live member should take. */
     static double seconds(Member source, Situation situation) {
         return MemoryBudget.copySeconds(held(source), cpu(source, situation));
     }
@@ -118,7 +118,7 @@ public final class CopyRoom {
         return Math.max(all - taken, (all + 1) / 2);
     }
 
-    /** True if a full copy from this member is under way or about to begin: some other member of its shard lacks the data. */
+    /** True if a full sync from this member is under way or about to begin: some other member of its shard lacks the data. */
     public static boolean isCopied(Member source, Situation situation) {
         return source.ownsSlots()
                 && (situation.cluster().moving().contains(source.liveId())

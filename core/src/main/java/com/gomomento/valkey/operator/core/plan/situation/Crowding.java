@@ -18,17 +18,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the machine that a cluster could not do without, and the one move that helps. */
+/** Finds the Kubernetes node that a cluster could not do without, and the one move that helps. */
 public final class Crowding {
 
-    /** A move that found no room is tried again after this time, or when the machines change. */
+    /** A move that found no room is tried again after this time, or when the Kubernetes nodes change. */
     private static final Duration RETRY = Duration.ofMinutes(10);
 
     private final Situation situation;
     private final SortedMap<String, Integer> primaries = new TreeMap<>();
     private final int all;
 
-    /** Counts the primaries with slots on each machine. */
+    /** Counts the primaries with slots on each Kubernetes node. */
     public Crowding(Situation situation) {
         this.situation = situation;
         situation.live().stream()
@@ -41,7 +41,7 @@ public final class Crowding {
     /**
      * A member that should run elsewhere.
      *
-     * @param avoids machines on which its successor would not help
+     * @param avoids Kubernetes nodes on which its successor would not help
      * @param note for {@link Markers#MOVE_TRIED}
      */
     public record Move(Member member, Set<String> avoids, String why, String note) {}
@@ -51,12 +51,12 @@ public final class Crowding {
         return all - (all / 2 + 1);
     }
 
-    /** True if a machine could still be lost with one more primary on it. */
+    /** True if a Kubernetes node could still be lost with one more primary on it. */
     public boolean hasRoom(String machine) {
         return primaries.getOrDefault(machine, 0) < spare();
     }
 
-    /** Returns the machine without which too few primaries could vote. With one or two shards, no placement changes that. */
+    /** Returns the Kubernetes node without which too few primaries could vote. With one or two shards, no placement changes that. */
     public Optional<String> fullest() {
         return primaries.entrySet().stream()
                 .filter(entry -> spare() > 0 && entry.getValue() > spare())
@@ -64,12 +64,12 @@ public final class Crowding {
                 .map(Map.Entry::getKey);
     }
 
-    /** Says how many primaries a machine has. */
+    /** Says how many primaries a Kubernetes node has. */
     public String primariesOn(String machine) {
         return primaries.get(machine) + " of " + all + " primaries run on Kubernetes node " + machine;
     }
 
-    /** Says which machine the cluster depends on; empty if it can lose any one. */
+    /** Says which Kubernetes node the cluster depends on; empty if it can lose any one. */
     public Optional<String> risk() {
         return together().findFirst().map(Crowding::copiesOf).or(() -> fullest().map(this::primariesOn));
     }
@@ -134,7 +134,7 @@ public final class Crowding {
                 usable.add(name);
             }
         });
-        // Kubernetes takes most of a minute to notice a dead machine.
+        // Kubernetes takes most of a minute to notice a dead Kubernetes node.
         usable.removeAll(machines(situation.members().values().stream().filter(situation.missing()::isEndUnconfirmed)));
         return usable;
     }

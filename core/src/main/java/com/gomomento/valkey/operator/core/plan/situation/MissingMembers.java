@@ -56,7 +56,7 @@ public final class MissingMembers {
 
     /**
      * True if a server has never answered, and no node lists it 30 s after its start. Then it can't have been given slots. The
-     * pods of its machine may be out of reach for every network.
+     * pods of its Kubernetes node may be out of reach for every network.
      */
     private boolean neverIntroduced(Member member) {
         return member.vitality() == Member.Vitality.STARTING
@@ -139,7 +139,7 @@ public final class MissingMembers {
         return cluster.servedSlots().plus(servedUnseen(cluster.members().values()));
     }
 
-    /** True if a lost member's pod should have ended, but nothing confirms it: its machine is gone, hangs or is cut off. */
+    /** True if a lost member's pod should have ended, but nothing confirms it: its Kubernetes node is gone, hangs or is cut off. */
     public boolean isEndUnconfirmed(Member member) {
         // If the pod is gone and its server is silent, the operator knows within seconds.
         boolean beingAsked = wasAskedWithoutPod(member) && !(member.report() instanceof Reachable);

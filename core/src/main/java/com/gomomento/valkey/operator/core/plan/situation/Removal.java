@@ -28,7 +28,7 @@ public final class Removal {
 
     /**
      * Returns the seats that a shard loses because the spec has fewer replicas. Never the primary's seat, and none while the
-     * primary does not serve. Replicas that are not in sync go first, then outdated ones, then those that share a machine with
+     * primary does not serve. Replicas that are not in sync go first, then outdated ones, then those that share a Kubernetes node with
      * another. None of these becomes primary any more: {@code HandoverRule} asks here, too.
      */
     public static List<Seat> surplus(Shard shard, Situation situation) {
@@ -59,7 +59,7 @@ public final class Removal {
         return List.copyOf(leaving);
     }
 
-    /** True if another remaining seat has its member on the same machine, so that both would be lost together. */
+    /** True if another remaining seat has its member on the same Kubernetes node, so that both would be lost together. */
     private static boolean sharesMachine(Seat seat, List<Seat> rest) {
         return rest.stream()
                 .anyMatch(other -> !other.equals(seat)

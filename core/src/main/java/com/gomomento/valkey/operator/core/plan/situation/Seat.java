@@ -54,7 +54,7 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
         return member.vitality() == Member.Vitality.STARTING && !inputs.hasCurrentTemplate(member);
     }
 
-    /** True if a member's successor was made to run on another machine, and nothing says that it can't. */
+    /** True if a member's successor was made to run on another Kubernetes node, and nothing says that it can't. */
     private static boolean isMovedAway(Member member, List<Member> seat) {
         return seat.stream()
                 .filter(other -> !other.lost()

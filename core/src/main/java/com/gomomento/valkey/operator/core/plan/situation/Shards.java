@@ -28,7 +28,10 @@ final class Shards {
     /** Members that lead a shard for which they were not made. */
     private final List<Member> misplaced;
 
-    /** How many shards are led from each machine so far. The next shard without slots is led from another machine if possible. */
+    /**
+     * How many shards are led from each Kubernetes node so far. The next shard without slots is led from another Kubernetes node if
+     * possible.
+     */
     private final SortedMap<String, Integer> leads = new TreeMap<>();
 
     private Shards(ObservedCluster cluster, PodInputs inputs, List<Member> misplaced) {
@@ -87,7 +90,7 @@ final class Shards {
     /**
      * Returns the member that is to get the shard's first slots. Empty if the shard may have had slots before, because their data
      * may still be somewhere. A member with followers comes first, then the one that has received most data, then an up-to-date
-     * one, then one on a machine from which few other shards are led.
+     * one, then one on a Kubernetes node from which few other shards are led.
      */
     private Optional<Member> designated(List<Member> members) {
         List<NodeId> followed = members.stream()

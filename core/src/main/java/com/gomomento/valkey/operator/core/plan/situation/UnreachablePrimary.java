@@ -16,7 +16,7 @@ public final class UnreachablePrimary {
     /** A primary is given up after it was out of reach for this long. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** An operator that was lost with its machine runs on another within this time. */
+    /** An operator that was lost with its Kubernetes node runs on another within this time. */
     private static final Duration AWAY = Duration.ofMinutes(2);
 
     private UnreachablePrimary() {}
@@ -75,7 +75,7 @@ public final class UnreachablePrimary {
     }
 
     /**
-     * Returns since when a primary is out of reach. An operator that was lost with the same machine, and has just started
+     * Returns since when a primary is out of reach. An operator that was lost with the same Kubernetes node, and has just started
      * elsewhere, noticed it late. Then the time that Kubernetes reports counts, if it is at most 2 min earlier.
      */
     private static Instant lostSince(Member primary, Situation situation) {

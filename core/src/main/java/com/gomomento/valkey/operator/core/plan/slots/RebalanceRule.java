@@ -343,7 +343,7 @@ public final class RebalanceRule implements Rule {
                 .anyMatch(member -> member.pod().flatMap(PodView::trouble).isPresent());
     }
 
-    /** True if the target can't read the source's keys yet. The roll that is under way mends that. */
+    /** True if the target can't read the source's keys yet. The rolling update that is under way mends that. */
     private static boolean older(Member target, Member source) {
         return !Guards.canRead(target.answer().orElseThrow(), source.answer().orElseThrow());
     }

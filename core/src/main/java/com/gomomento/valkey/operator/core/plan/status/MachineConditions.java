@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The conditions about machines. Each is there only while it is true. */
+/** The conditions about Kubernetes nodes. Each is there only while it is true. */
 final class MachineConditions {
 
     private static final String AT_RISK = "SingleMachineRisk";

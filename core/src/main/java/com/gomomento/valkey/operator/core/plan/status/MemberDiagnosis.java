@@ -146,7 +146,7 @@ final class MemberDiagnosis {
                 pod.name().value());
     }
 
-    /** Asks for help, because only a person can know whether a silent machine comes back. */
+    /** Asks for help, because only a person can know whether a silent Kubernetes node comes back. */
     private static void tellUnconfirmed(Member member, Situation situation, Draft draft) {
         PodView pod = member.pod().orElseThrow();
         String machine = pod.machine().orElse("its machine");

@@ -25,7 +25,7 @@ final class StartDiagnosis {
     /** Within this time, a kubelet notices its pods. */
     private static final Duration CLAIMING = Duration.ofSeconds(5);
 
-    /** A pod whose image is on its machine runs within this time. */
+    /** A pod whose image is on its Kubernetes node runs within this time. */
     private static final Duration STARTING = Duration.ofSeconds(15);
 
     private StartDiagnosis() {}
@@ -87,7 +87,7 @@ final class StartDiagnosis {
         return words.map(text -> new Reason(Reason.Kind.BLOCKED, text));
     }
 
-    /** The scheduler only counts the machines that don't match. */
+    /** The scheduler only counts the Kubernetes nodes that don't match. */
     private static String missingLabels(Situation situation) {
         Placement placement = situation.spec().placement();
         Collection<Machine> machines =

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -24,14 +25,14 @@ final class StatusMessage {
 
     private StatusMessage() {}
 
-    static String of(Situation situation, Draft draft) {
+    static String of(Situation situation, ClusterState state, Draft draft) {
         if (draft.reasons().isEmpty()) {
             return "";
         }
         List<Reason> problems = draft.reasons().stream()
                 .filter(reason -> reason.kind() != Reason.Kind.PROGRESS)
                 .toList();
-        List<String> clauses = Stream.concat(worst(problems), progress(situation, draft))
+        List<String> clauses = Stream.concat(worst(problems), progress(situation, state, draft))
                 .limit(MOST_CLAUSES)
                 .toList();
         String all = String.join("; ", clauses);
@@ -52,8 +53,9 @@ final class StatusMessage {
         return Stream.concat(users.stream(), others).sorted().map(Reason::text);
     }
 
-    private static Stream<String> progress(Situation situation, Draft draft) {
-        List<String> operations = new ArrayList<>(creation(situation).stream().toList());
+    private static Stream<String> progress(Situation situation, ClusterState state, Draft draft) {
+        List<String> operations =
+                new ArrayList<>(creation(situation, state).stream().toList());
         for (String operation : draft.progress(Draft.Rank.OPERATION)) {
             boolean resharding = draft.flowingSlots().equals(Optional.of(operation));
             operations.add(operation + (resharding ? TimeLeft.ofResharding(situation, draft) : ""));
@@ -67,9 +69,9 @@ final class StatusMessage {
         return Stream.concat(operations.stream(), details.stream().limit(shown));
     }
 
-    private static Optional<String> creation(Situation situation) {
+    private static Optional<String> creation(Situation situation, ClusterState state) {
         int wanted = situation.spec().members();
-        return situation.hasBeenActive()
+        return state != ClusterState.CREATING
                         || situation.declaration().paused()
                         || situation.declaration().deleting()
                 ? Optional.empty()

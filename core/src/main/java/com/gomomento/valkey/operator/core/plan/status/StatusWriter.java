@@ -38,7 +38,7 @@ public final class StatusWriter {
         List<Reason> reasons = draft.reasons();
         String message = state == ClusterState.FAILED
                 ? situation.creationFailure().orElseThrow()
-                : StatusMessage.of(situation, draft);
+                : StatusMessage.of(situation, state, draft);
         List<ClusterStatus.Node> nodes = situation.members().values().stream()
                 .filter(member -> !situation.missing().remnant(member))
                 .map(member -> node(member, situation))
@@ -206,7 +206,7 @@ public final class StatusWriter {
         List<SlotRange> ranges = slots.ranges();
         String first =
                 ranges.stream().limit(NAMED_RANGES).map(SlotRange::toString).collect(Collectors.joining(","));
-        return ranges.size() > NAMED_RANGES ? first + ",...(" + slots.size() + ")" : first;
+        return ranges.size() > NAMED_RANGES ? first + ",... (" + slots.size() + " slots)" : first;
     }
 
     /** True if a member is being replaced, and does its work until its successor has joined. */

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Servers that run on though their pods are gone. These pods were deleted by force, or with the Node of their machine, while its
+ * Servers that run on though their pods are gone. These pods were deleted by force, or with the Node of their Kubernetes node, while its
  * kubelet was stuck or cut off. Kubernetes knows nothing of such servers, but they serve clients, and may have the only copy of
  * their data. So they are asked for as long as they answer. Another tenant's pod may have such an address by now, so each
  * target names the node id that the server must show before it gets the password.
@@ -32,7 +32,8 @@ public final class PodlessServers {
 
     /**
      * Like {@link #ask}, but also doubts each pod that is called ended though no kubelet saw its server end. Kubernetes says that of the pods
-     * of a deleted Node, and a kubelet of containers that it can't find. While such a server may run, its pod is left out of the result.
+     * of a deleted Node object, and a kubelet of containers that it can't find. While such a server may run, its pod is left out of
+     * the result.
      */
     public static Observation observe(
             ValkeyPort valkey,

@@ -95,7 +95,11 @@ class TlsStepTest implements TlsPort {
         assertThat(report.fault()).contains("TLS Secret \"tls\" not found in namespace \"shop\"");
         assertThat(report.mounted()).as("lost pods can still be replaced").isTrue();
         assertThat(cluster.writes).isEmpty();
-        assertThat(cluster.logged()).containsOnlyOnce("TLS Secret validation failed, setting cluster Invalid");
+        assertThat(cluster.journal)
+                .filteredOn(entry -> entry.message().equals("TLS Secret validation failed, setting cluster Invalid"))
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.fields())
+                        .containsEntry("reason", cluster.status.orElseThrow().message()));
     }
 
     @Test

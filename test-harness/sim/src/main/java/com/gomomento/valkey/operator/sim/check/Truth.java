@@ -45,7 +45,7 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
     }
 
     /**
-     * True if a pod should have ended more than 10 s ago, but nobody can confirm it: its machine is dead or cut off. A
+     * True if a pod should have ended more than 10 s ago, but nobody can confirm it: its Kubernetes node is dead or cut off. A
      * cluster can be complete without such a pod, and without one that only the garbage collector calls Failed.
      */
     public boolean remnant(Stored pod) {
@@ -64,7 +64,7 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
 
     /**
      * True if an operator can know of a process. It can if the pod exists. It also can if the ValkeyNode exists and the
-     * machine could be reached when the pod was deleted.
+     * Kubernetes node could be reached when the pod was deleted.
      */
     public boolean isKnown(Roster.Instance process) {
         boolean recorded = api.get(new ObjectKey(
@@ -115,7 +115,7 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
         return slots.containsAll(part) && !slots.equals(part);
     }
 
-    /** True if the machine of a process is cut off from everything. */
+    /** True if the Kubernetes node of a process is cut off from everything. */
     public boolean isIsolated(Roster.Instance process) {
         return machines.isIsolated(process.podUid());
     }

@@ -316,7 +316,7 @@ public final class ApiServer {
     }
 
     /**
-     * True if the object is a pod that was placed on a machine and has not ended. Its kubelet removes it once the
+     * True if the object is a pod that was placed on a Kubernetes node and has not ended. Its kubelet removes it once the
      * processes are gone. All other objects are removed at once.
      */
     private static boolean lingers(Stored object) {

@@ -178,7 +178,7 @@ public sealed interface Content {
      *
      * @param phase {@code status.phase}
      * @param ready true if the condition Ready is True
-     * @param machine the machine that the pod was placed on
+     * @param machine the Kubernetes node that the pod was placed on
      * @param ip address of the pod
      * @param trouble why the pod is not running
      * @param exit how the pod ended

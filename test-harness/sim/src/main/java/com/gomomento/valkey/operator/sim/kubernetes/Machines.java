@@ -13,10 +13,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The scheduler, the kubelets, and the controller that removes the pods of lost machines. They place pods, start and
+ * The scheduler, the kubelets, and the controller that removes the pods of lost Kubernetes nodes. They place pods, start and
  * end containers, and report what they see with realistic delays.
  *
- * <p>A machine may die with all its containers. It may also be cut off while its containers go on running.
+ * <p>A Kubernetes node may die with all its containers. It may also be cut off while its containers go on running.
  */
 public final class Machines {
 
@@ -44,7 +44,7 @@ public final class Machines {
     /** A container that really runs, whatever the API server says about its pod. */
     public record Container(ObjectKey pod, String podUid, String machine, String ip) {}
 
-    /** Creates {@code count} machines. All of them are up. */
+    /** Creates {@code count} Kubernetes nodes. All of them are up. */
     public Machines(ApiServer api, Timeline timeline, Dice dice, Containers containers, int count) {
         this.api = api;
         this.scheduler = new Scheduler(api);
@@ -75,19 +75,21 @@ public final class Machines {
     }
 
     /**
-     * True if the pod was deleted while its machine was cut off from everything. Nobody could know that its server went
+     * True if the pod was deleted while its Kubernetes node was cut off from everything. Nobody could know that its server went
      * on running.
      */
     public boolean deletedUnseen(String podUid) {
         return deletedUnseen.contains(podUid);
     }
 
-    /** True if the container of the pod runs on a machine that is cut off from everything. */
+    /** True if the container of the pod runs on a Kubernetes node that is cut off from everything. */
     public boolean isIsolated(String podUid) {
         return container(podUid).filter(on -> isCutOff(on.machine())).isPresent();
     }
 
-    /** Says which machines a partition hides from an operator. If the kubelet of one is cut off too, it is cut off from everything. */
+    /**
+     * Says which Kubernetes nodes a partition hides from an operator. If the kubelet of one is cut off too, it is cut off from everything.
+     */
     public void hide(Predicate<String> machine) {
         hidden = machine;
     }
@@ -96,22 +98,22 @@ public final class Machines {
         return isolated.contains(machine) || (silent.contains(machine) && hidden.test(machine));
     }
 
-    /** Returns the names of the machines that are up. */
+    /** Returns the names of the Kubernetes nodes that are up. */
     public List<String> up() {
         return List.copyOf(up);
     }
 
-    /** Limits the pods per machine. Pods that don't fit stay Pending. */
+    /** Limits the pods per Kubernetes node. Pods that don't fit stay Pending. */
     public void limitPods(int perMachine) {
         scheduler.limitPods(perMachine);
     }
 
-    /** Limits the memory that the pods of a machine may ask for together. New pods that don't fit stay Pending. */
+    /** Limits the memory that the pods of a Kubernetes node may ask for together. New pods that don't fit stay Pending. */
     public void limitMemory(long perMachineBytes) {
         scheduler.limitMemory(perMachineBytes);
     }
 
-    /** Returns the most memory that the pods of one machine ask for together. */
+    /** Returns the most memory that the pods of one Kubernetes node ask for together. */
     public long mostMemory() {
         return up.stream().mapToLong(scheduler::askedMemory).max().orElse(0);
     }
@@ -144,7 +146,7 @@ public final class Machines {
         }
     }
 
-    /** A machine dies with everything on it. Later its pods are deleted, and another machine replaces it. */
+    /** A Kubernetes node dies with everything on it. Later its pods are deleted, and another Kubernetes node replaces it. */
     public void killMachine(String machine) {
         up.remove(machine);
         on(machine).forEach(this::stop);
@@ -152,8 +154,8 @@ public final class Machines {
     }
 
     /**
-     * Cuts a machine off from everything. Its containers go on running, but its kubelet hears nothing. Its pods are
-     * deleted like those of a dead machine.
+     * Cuts a Kubernetes node off from everything. Its containers go on running, but its kubelet hears nothing. Its pods are
+     * deleted like those of a dead Kubernetes node.
      */
     public void cutOff(String machine) {
         isolated.add(machine);
@@ -163,10 +165,10 @@ public final class Machines {
     }
 
     /**
-     * Cuts off only the kubelet of a machine. Its servers go on serving. Kubernetes marks its pods as Terminating, and
+     * Cuts off only the kubelet of a Kubernetes node. Its servers go on serving. Kubernetes marks its pods as Terminating, and
      * they end when the kubelet is back.
      *
-     * @param forced true if somebody deletes the machine's Node, so that its pods are gone while their servers still
+     * @param forced true if somebody deletes the Kubernetes node's Node, so that its pods are gone while their servers still
      *     run
      */
     public void cutKubeletOff(String machine, boolean forced) {
@@ -175,7 +177,9 @@ public final class Machines {
         clearUpLater(machine, forced ? 0 : 1);
     }
 
-    /** Deletes the Node of a machine whose servers run on. Its pods are called Failed without any kubelet's word, and deleted later. */
+    /**
+     * Deletes the Node of a Kubernetes node whose servers run on. Its pods are called Failed without any kubelet's word, and deleted later.
+     */
     public void deleteNode(String machine) {
         cutKubeletOff(machine, true);
         on(machine).forEach(container -> leftBehind.add(container.podUid()));
@@ -188,12 +192,12 @@ public final class Machines {
                                 : state.ended(new PodView.Exit("Error", Optional.empty(), ""))));
     }
 
-    /** Begins to drain a machine, and returns what calls that off. */
+    /** Begins to drain a Kubernetes node, and returns what calls that off. */
     public Runnable drain(String machine) {
         return api.nodes.drain(machine, this, api, timeline);
     }
 
-    /** Reconnects a machine. It then ends the containers that it should no longer run. */
+    /** Reconnects a Kubernetes node. It then ends the containers that it should no longer run. */
     public void reconnect(String machine) {
         isolated.remove(machine);
         if (silent.remove(machine)) {
@@ -205,7 +209,7 @@ public final class Machines {
         }
     }
 
-    /** Returns the containers on a machine. */
+    /** Returns the containers on a Kubernetes node. */
     public List<Container> on(String machine) {
         return running.values().stream()
                 .filter(container -> container.machine().equals(machine))
@@ -218,7 +222,7 @@ public final class Machines {
     }
 
     /**
-     * Deletes the pods of a machine after a while. With a grace period of 0 they are gone at once. Otherwise they stay
+     * Deletes the pods of a Kubernetes node after a while. With a grace period of 0 they are gone at once. Otherwise they stay
      * until their kubelet confirms their end.
      */
     private void clearUpLater(String machine, int graceSeconds) {

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The Node objects of the machines, which have no zones, and those who drain them. Operators see Nodes without a delay. */
+/** The Node objects of the Kubernetes nodes, which have no zones, and those who drain them. Operators see Nodes without a delay. */
 final class Nodes {
 
     private static final long EVICT_AGAIN_MILLIS = 150;

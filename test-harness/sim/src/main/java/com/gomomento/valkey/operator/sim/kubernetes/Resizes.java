@@ -27,7 +27,7 @@ public final class Resizes {
         USUAL,
         /** Within 40 seconds. */
         LATE,
-        /** Machines are too small for every resize that asks for more memory. */
+        /** Kubernetes nodes are too small for every resize that asks for more memory. */
         NEVER,
         /** Page caches fill all containers, so kubelets report an error for each resize that asks for less memory. */
         NO_SHRINKING,

@@ -59,7 +59,7 @@ final class Scheduler {
                 || askedMemory(machine) + pod.pod().limits().memoryBytes() <= memoryPerMachine;
     }
 
-    /** Returns the memory of a machine that none of its pods has in force. */
+    /** Returns the memory of a Kubernetes node that none of its pods has in force. */
     long spareMemory(String machine) {
         return memoryPerMachine
                 - podsOf(machine).stream()

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /**
  * The memory of one server's container: the data of its {@link Workload}, and what a copy needs.
  *
- * <p>For a full copy, the server forks. The child sends the data as it was. Each page that clients write to meanwhile is held
+ * <p>For a full sync, the server forks. The child sends the data as it was. Each page that clients write to meanwhile is held
  * twice, and what they write waits until the receiver is ready for it. There is one child at a time, so copies wait for each
  * other.
  */

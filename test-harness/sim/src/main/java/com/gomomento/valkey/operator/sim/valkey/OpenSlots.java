@@ -96,11 +96,11 @@ final class OpenSlots {
         return Optional.of(Reply.error(words));
     }
 
-    /** The open slots that a full copy contains. */
+    /** The open slots that a full sync contains. */
     record Copy(SortedMap<Integer, NodeId> migrating, SortedMap<Integer, NodeId> importing) {}
 
     /**
-     * Returns the open slots as they are now. A full copy contains the open slots of its beginning, and the replica
+     * Returns the open slots as they are now. A full sync contains the open slots of its beginning, and the replica
      * hears of no changes while it copies.
      */
     Copy copy() {

@@ -41,7 +41,7 @@ public final class Ports {
         holders.forEach(holder -> holder.accept(ip));
     }
 
-    /** A process has ended on a living machine. Its ports refuse for {@code sandboxMillis}, and are silent afterwards. */
+    /** A process has ended on a living Kubernetes node. Its ports refuse for {@code sandboxMillis}, and are silent afterwards. */
     public void close(String ip, long sandboxMillis) {
         sandboxUntil.put(ip, network.now() + sandboxMillis);
         hangUp(ip);

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /**
  * One server's stream of changes, and its link to the primary that it follows. A replica that shares a part of the
- * history continues from there. Any other takes a full copy, which replaces all its data.
+ * history continues from there. Any other takes a full sync, which replaces all its data.
  *
  * <p>Changes reach replicas shortly after the client got its answer. If the primary ends in between, they are lost.
  */
@@ -64,7 +64,7 @@ final class Replication {
         NONE,
         /** The link is not connected, or the primary has not agreed to anything yet. */
         CONNECTING,
-        /** A full copy is running. */
+        /** A full sync is running. */
         SYNCING,
         /** The replica is in sync and receives every change. */
         UP

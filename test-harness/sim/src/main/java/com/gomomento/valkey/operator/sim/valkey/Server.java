@@ -262,7 +262,7 @@ public final class Server extends ServerProcess {
 
     // The truth, for checks only: nobody outside can see it
 
-    /** Returns the server that gets a full copy or slots from this one now, if this one had to fork for it. */
+    /** Returns the server that gets a full sync or slots from this one now, if this one had to fork for it. */
     public Optional<NodeId> copiesTo() {
         return memory.copiesTo();
     }

@@ -141,7 +141,7 @@ final class SlotMigrations {
         }
     }
 
-    /** Drops all entries, because a full copy of a primary replaces this log too. */
+    /** Drops all entries, because a full sync of a primary replaces this log too. */
     void forgetAll() {
         ends.clear();
     }

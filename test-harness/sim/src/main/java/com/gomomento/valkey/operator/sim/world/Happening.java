@@ -27,9 +27,9 @@ public record Happening(long atMillis, Kind kind, long salt) {
         DELETE_POD,
         /** The kubelet evicts a pod. */
         EVICT_POD,
-        /** A machine dies with everything on it. */
+        /** A Kubernetes node dies with everything on it. */
         KILL_MACHINE,
-        /** A machine, or only its kubelet, is cut off from everything for a while. Its containers go on running. */
+        /** A Kubernetes node, or only its kubelet, is cut off from everything for a while. Its containers go on running. */
         CUT_MACHINE,
         /** Two servers can't talk to each other for a while. */
         CUT_LINK,
@@ -57,7 +57,7 @@ public record Happening(long atMillis, Kind kind, long salt) {
         COMMAND_LOSSES,
         /** A quota prevents new pods for a while. */
         POD_QUOTA,
-        /** No machine has room for more pods for a while. */
+        /** No Kubernetes node has room for more pods for a while. */
         NO_ROOM,
         /** Images can't be pulled for a while. */
         NO_IMAGES,
@@ -85,11 +85,11 @@ public record Happening(long atMillis, Kind kind, long salt) {
         WISH_DIRECTIVE,
         /** Somebody uses a client to make a replica take over, from its own primary or from that of another shard. */
         BY_HAND,
-        /** Machines have little memory to spare for a while. Kubelets defer resizes that need more. */
+        /** Kubernetes nodes have little memory to spare for a while. Kubelets defer resizes that need more. */
         NO_MEMORY,
         /** Kubelets take long to resize pods for a while. */
         RESIZES_LATE,
-        /** Machines can't give pods more memory for a while. */
+        /** Kubernetes nodes can't give pods more memory for a while. */
         RESIZES_REFUSED,
         /** The user asks for servers with another size. */
         WISH_MEMORY,
@@ -99,11 +99,14 @@ public record Happening(long atMillis, Kind kind, long salt) {
         WISH_USERS,
         /** Somebody changes ACL users by hand, on a server or in the Secret. */
         TAMPER_WITH_USERS,
-        /** A machine is cordoned, its pods are evicted as fast as their budgets allow, and it comes back when it is empty. */
+        /** A Kubernetes node is cordoned, its pods are evicted as fast as their budgets allow, and it comes back when it is empty. */
         DRAIN_MACHINE,
         /** A Node is deleted while its servers run on. The garbage collector calls its pods Failed, and then deletes them. */
         DELETE_NODE,
-        /** The pods of a machine can't reach the others for a while. Each operator is on either side, and all kubelets go on reporting. */
+        /**
+         * The pods of a Kubernetes node can't reach the others for a while. Each operator is on either side, and all kubelets go on
+         * reporting.
+         */
         PARTITION
     }
 

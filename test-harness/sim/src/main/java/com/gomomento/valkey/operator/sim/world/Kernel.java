@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.List;
 
-/** Kills every server that holds more memory than its container may, as the kernel of its machine does. */
+/** Kills every server that holds more memory than its container may, as the kernel of its Kubernetes node does. */
 final class Kernel {
 
     private final World world;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Cuts the pods of one machine off from all others, with each operator on either side. Kubernetes notices nothing. */
+/** Cuts the pods of one Kubernetes node off from all others, with each operator on either side. Kubernetes notices nothing. */
 final class Partitions {
 
     private final World world;
@@ -19,7 +19,8 @@ final class Partitions {
 
     Partitions(World world) {
         this.world = world;
-        // Pods that start during a partition are on the side of their machine, whoever had their address before.
+        // Pods that start during a partition are on the side of their Kubernetes node, whoever had their address
+        // before.
         world.api().listen(change -> {
             if (world.network().partition().isPresent() && change.object().key().kind() == Kind.POD) {
                 place(change.object().pod().state());

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param seed source of all randomness
  * @param operators number of operators that run at once, 1 or more
- * @param machines number of machines for pods
+ * @param machines number of Kubernetes nodes for pods
  * @param clusters clusters that users ask for at the beginning
  * @param happenings faults and changed specs, ordered by time
  * @param healMillis when all faults end for good

@@ -256,7 +256,7 @@ final class World {
         };
     }
 
-    /** A dead machine closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
+    /** A dead Kubernetes node closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
     private void closePorts(Server server) {
         boolean machineLives = roster.find(server.id())
                 .flatMap(process -> api.get(process.pod()))

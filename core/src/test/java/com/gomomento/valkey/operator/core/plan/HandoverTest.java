@@ -1,9 +1,11 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import static com.gomomento.valkey.operator.core.plan.Plans.actions;
+import static com.gomomento.valkey.operator.core.plan.Plans.handshakeLine;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.DeletePod;
@@ -56,6 +58,56 @@ class HandoverTest {
         Plan plan = scene.plan();
         assertThat(only(plan, DeletePod.class).name()).isEqualTo(last.name);
         assertThat(only(plan, Failover.class).node()).isNotEqualTo(last.name);
+    }
+
+    /** Seen on real servers: the request for a vote was lost, so writes were paused for 5 s in vain. */
+    @Test
+    void aReplicaDoesNotTakeOverUntilItIsLinkedToMostPrimariesInBothDirections() {
+        Scene scene = Scene.active(2, 0);
+        SceneNode voter = scene.node(1, 0);
+        SceneNode primary = scene.node(0, 0);
+        primary.template = Optional.of("00000000000000aa");
+        SceneNode fresh = scene.add(0, 0).joinedUnder(primary);
+        assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
+
+        fresh.delusions.put(voter.id, Optional.of(withoutLink(voter)));
+        assertThat(actions(scene.plan(), Failover.class)).isEmpty();
+        assertThat(scene.plan().status().message()).contains("once " + fresh.name + " has a link to most primaries");
+
+        fresh.delusions.clear();
+        voter.delusions.put(fresh.id, Optional.of(withoutLink(fresh)));
+        assertThat(actions(scene.plan(), Failover.class)).isEmpty();
+
+        voter.delusions.clear();
+        NodeId madeUp = new NodeId("f".repeat(40));
+        fresh.delusions.put(madeUp, Optional.of(handshakeLine(madeUp, voter.ip)));
+        assertThat(actions(scene.plan(), Failover.class)).isEmpty();
+    }
+
+    @Test
+    void oneMissingLinkOfThreeDoesNotHoldAHandoverBack() {
+        Scene scene = Scene.active(3, 1);
+        SceneNode primary = scene.node(0, 0);
+        primary.template = Optional.of("00000000000000aa");
+        SceneNode fresh = scene.add(0, 0).joinedUnder(primary);
+        fresh.delusions.put(scene.node(1, 0).id, Optional.of(withoutLink(scene.node(1, 0))));
+        assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
+    }
+
+    private static MemberBelief withoutLink(SceneNode node) {
+        MemberBelief line = node.line();
+        return new MemberBelief(
+                line.id(),
+                line.ip(),
+                line.hostname(),
+                line.role(),
+                line.primary(),
+                line.health(),
+                false,
+                false,
+                line.epoch(),
+                line.slots(),
+                line.openSlots());
     }
 
     /** Found by the simulator: the second replica had received more data by then. */

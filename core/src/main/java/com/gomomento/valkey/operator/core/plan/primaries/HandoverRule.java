@@ -22,7 +22,7 @@ import java.util.Optional;
  * <p>Action: hand the shard over to the replica with the most data. The primary pauses its clients and sends every byte.
  *
  * <p>Evidence: the successor serves, is nearly in sync and accepted by all. Views agree on the shard's slots, no slots move, no
- * other shard changes its primary, and the cluster has a quorum.
+ * other shard changes its primary, the cluster has a quorum, and the successor has links to most primaries.
  *
  * <p>Guard: the replica still follows that primary, and its link is up.
  *
@@ -75,6 +75,7 @@ public final class HandoverRule implements Rule {
         }
         return ViewAgreement.slotsObstacle(owner, situation)
                 .or(situation::obstacle)
+                .or(() -> Succession.linkObstacle(heir.orElse(keeper), situation))
                 .or(() -> situation.shards().values().stream()
                         .filter(other -> !other.equals(shard) && stirs(other, situation))
                         .findFirst()

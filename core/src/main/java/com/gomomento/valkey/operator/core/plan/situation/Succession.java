@@ -119,6 +119,37 @@ public final class Succession {
         return 2 * voters.stream().filter(line -> line.health() == Health.OK).count() > voters.size();
     }
 
+    /**
+     * Returns what a replica lacks to collect its votes, as a clause. It asks for them once, and a request or a vote without a
+     * link is lost. The primary would then pause its writes for the whole time-out.
+     */
+    public static Optional<String> linkObstacle(Member replica, Situation situation) {
+        List<MemberBelief> voters = voters(replica);
+        List<MemberBelief> handshakes = replica.answer().orElseThrow().view().all().stream()
+                .filter(MemberBelief::handshake)
+                .toList();
+        // A server that has just joined may connect to a peer twice, once for the peer's MEET and once because of
+        // gossip. The peer
+        // keeps one connection, so the link can be gone for a moment when that handshake ends.
+        long linked = voters.stream()
+                .filter(voter -> voter.linkUp() && linksBack(voter.id(), replica, situation))
+                .filter(voter -> handshakes.stream().noneMatch(line -> line.ip().equals(voter.ip())))
+                .count();
+        return 2 * linked > voters.size()
+                ? Optional.empty()
+                : Optional.of(replica.name() + " has a link to most primaries");
+    }
+
+    /** True unless a voter answers and has no link to the replica. */
+    private static boolean linksBack(NodeId voter, Member replica, Situation situation) {
+        return situation
+                .standing(voter)
+                .flatMap(Member::answer)
+                .flatMap(answer -> answer.view().of(replica.liveId()))
+                .map(MemberBelief::linkUp)
+                .orElse(true);
+    }
+
     /** Returns the primaries that can vote, in the replica's view. */
     public static List<MemberBelief> voters(Member replica) {
         return replica.answer().orElseThrow().view().voters();

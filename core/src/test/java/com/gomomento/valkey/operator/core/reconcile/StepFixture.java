@@ -23,6 +23,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ public abstract class StepFixture {
 
     private Duration spent = Duration.ZERO;
 
-    KubernetesPort.Present present(boolean deleting) {
+    final KubernetesPort.Present present(boolean deleting) {
         ClusterDeclaration declaration = new ClusterDeclaration(
                 KEY,
                 "uid-1",

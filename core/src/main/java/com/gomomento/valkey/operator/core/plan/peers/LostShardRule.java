@@ -109,7 +109,7 @@ public final class LostShardRule implements Rule {
         String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));
         String ofPod = dead.flatMap(Member::pod)
                 .flatMap(PodView::exit)
-                .map(exit -> " (" + exit.reason() + ")")
+                .map(exit -> " (its container ended as " + exit.reason() + ")")
                 .orElse("");
         draft.lost(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
         draft.tellOnce(

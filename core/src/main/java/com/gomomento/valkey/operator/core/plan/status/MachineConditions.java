@@ -42,7 +42,7 @@ final class MachineConditions {
                                 true,
                                 "NotSpread",
                                 risk
-                                        + "; the cluster would not survive the loss of that Kubernetes node, so add capacity on another one"));
+                                        + "; if that Kubernetes node fails, the cluster loses data or stops serving for a while, so add capacity on another one"));
     }
 
     private static Optional<Condition> otherBudget(Situation situation) {

@@ -87,8 +87,7 @@ public final class Main {
         GlideValkeyPort valkey =
                 new GlideValkeyPort(GlideValkeyPort.Settings.DEFAULT, Clock.systemUTC(), Fleet::onHangUp);
         Optional<Metrics> metrics = config.metricsPort().map(Main::serveMetrics);
-        Journal journal =
-                metrics.map(counting -> counting.counted(new SlfJournal())).orElseGet(SlfJournal::new);
+        Journal journal = metrics.map(kept -> kept.counting(new SlfJournal())).orElseGet(SlfJournal::new);
         Function<Planning, ReconcileLoop> loop =
                 planning -> new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning);
         Fleet fleet = new Fleet(

@@ -80,7 +80,7 @@ final class Metrics {
     }
 
     /** Returns a journal that counts the actions outside of a plan, and passes every entry on. */
-    Journal counted(Journal journal) {
+    Journal counting(Journal journal) {
         return entry -> {
             Optional.ofNullable(UNPLANNED.get(entry.message()))
                     .ifPresent(action -> actions.labelValues(action).inc());

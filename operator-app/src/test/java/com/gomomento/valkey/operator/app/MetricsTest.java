@@ -18,7 +18,7 @@ class MetricsTest {
     void aFastFailoverIsCountedAndStillLogged() {
         Metrics metrics = new Metrics();
         List<Journal.Entry> logged = new ArrayList<>();
-        Journal journal = metrics.counted((Journal) logged::add);
+        Journal journal = metrics.counting(logged::add);
         for (String message : List.of("primary has ended, issued FAILOVER FORCE on replica", "active tick")) {
             journal.record(new Journal.Entry(Journal.Level.INFO, "operator", message, new LinkedHashMap<>()));
         }

@@ -61,4 +61,15 @@ class PluginIT {
         assertThat(kubectl(scenario, "valkey explain shop -n")).doesNotContain("Next");
         assertThat(kubectl(scenario, "valkey cli shop -n -- get greeting")).contains("hello you");
     }
+
+    /** An Active cluster has no message, so its status would look as if all were well. */
+    @Test
+    void statusNamesTheConditionsThatNeedSomebody(Scenario scenario) {
+        String saved = """
+                {"kind": "ValkeyCluster", "metadata": {"name": "shop", "uid": "1"}, "status": {"state": "Active", "conditions": [
+                  {"type": "Ready", "status": "True"}, {"type": "DataLost", "status": "True"}, {"type": "DrainBlocked", "status": "False"}]}}
+                """;
+        assertThat(kubectl(scenario, "valkey status shop -f - <<<'" + saved + "'"))
+                .contains("Conditions: DataLost. Run");
+    }
 }

@@ -94,6 +94,22 @@ class HandoverTest {
         assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
     }
 
+    /** Found by the simulator: a drain evicted the new primary, which the budget did not protect yet. */
+    @Test
+    void theOnlyCopyIsNotHandedToAPodThatIsNotReady() {
+        Scene scene = Scene.active(2, 0);
+        SceneNode primary = scene.node(0, 0);
+        primary.template = Optional.of("00000000000000aa");
+        SceneNode fresh = scene.add(0, 0).joinedUnder(primary);
+        fresh.ready = false;
+        assertThat(actions(scene.plan(), Failover.class)).isEmpty();
+
+        primary.ready = false;
+        assertThat(only(scene.plan(), Failover.class).node())
+                .as("the old pod has no protection either")
+                .isEqualTo(fresh.name);
+    }
+
     private static MemberBelief withoutLink(SceneNode node) {
         MemberBelief line = node.line();
         return new MemberBelief(

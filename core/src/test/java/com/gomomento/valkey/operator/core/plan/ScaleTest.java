@@ -76,6 +76,20 @@ class ScaleTest {
         assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
     }
 
+    /** A drain may evict a pod that is not Ready. */
+    @Test
+    void aNewShardWithoutReplicasGetsNoSlotBeforeItsPodIsReady() {
+        Scene scene = Scene.active(3, 0);
+        scene.shards = 4;
+        SceneNode lead = scene.add(3, 0);
+        lead.met = true;
+        lead.joined = true;
+        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isNotEmpty();
+
+        lead.ready = false;
+        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
+    }
+
     /** Found by the simulator: slots were unserved until the engine's pause after a start was over. */
     @Test
     void aServerThatRefusesClientsYetGetsNoSlot() {

@@ -23,6 +23,7 @@ import java.util.Optional;
  *
  * <p>Evidence: the successor serves, is nearly in sync and accepted by all. Views agree on the shard's slots, no slots move, no
  * other shard changes its primary, the cluster has a quorum, and the successor has links to most primaries.
+ * In a cluster without replicas, the successor's pod is Ready.
  *
  * <p>Guard: the replica still follows that primary, and its link is up.
  *
@@ -76,6 +77,7 @@ public final class HandoverRule implements Rule {
         return ViewAgreement.slotsObstacle(owner, situation)
                 .or(situation::obstacle)
                 .or(() -> Succession.linkObstacle(heir.orElse(keeper), situation))
+                .or(() -> Succession.evictionObstacle(heir.orElse(keeper), owner, situation))
                 .or(() -> situation.shards().values().stream()
                         .filter(other -> !other.equals(shard) && stirs(other, situation))
                         .findFirst()

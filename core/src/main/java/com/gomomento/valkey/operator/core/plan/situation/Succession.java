@@ -140,6 +140,17 @@ public final class Succession {
                 : Optional.of(replica.name() + " has a link to most primaries");
     }
 
+    /**
+     * Returns what a member lacks to get the only copy of data that another one holds, as a clause. The PodDisruptionBudget
+     * protects only pods that are Ready, so a drain could evict the new pod with that data.
+     */
+    public static Optional<String> evictionObstacle(Member receiver, Member holder, Situation situation) {
+        boolean onlyCopy = situation.spec().membersPerShard() == 1;
+        return onlyCopy && holder.vouchedFor() && !holder.outlivesPod() && !receiver.vouchedFor()
+                ? Optional.of("pod " + receiver.name() + " is Ready")
+                : Optional.empty();
+    }
+
     /** True unless a voter answers and has no link to the replica. */
     private static boolean linksBack(NodeId voter, Member replica, Situation situation) {
         return situation

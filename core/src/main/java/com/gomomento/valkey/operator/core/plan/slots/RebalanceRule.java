@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.time.Duration;
 import java.util.List;
@@ -244,7 +245,8 @@ public final class RebalanceRule implements Rule {
             }
         }
         if (!target.ownsSlots()) {
-            Optional<String> incomplete = ViewAgreement.obstacle(to.shard(), Optional.empty(), situation);
+            Optional<String> incomplete = ViewAgreement.obstacle(to.shard(), Optional.empty(), situation)
+                    .or(() -> Succession.evictionObstacle(target, source, situation));
             if (incomplete.isPresent()) {
                 return incomplete;
             }

@@ -107,8 +107,9 @@ class InputIT {
                 Map.of("repository", "docker.io/valkey/valkey", "tag", "9.1.0-absent", "version", "9.1.0"));
         String config = scenario.config("own", image, Map.of());
         ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 1, 1));
-        ClusterView told = cluster.awaitMessage("cannot start: ", HEALING);
-        assertThat(told.message()).containsAnyOf("ErrImagePull", "ImagePullBackOff");
+        // On a busy machine, the message first says that the kubelet has not reported the pod.
+        ClusterView told = cluster.awaitMessage("ImagePull", HEALING);
+        assertThat(told.message()).containsAnyOf("cannot start: ErrImagePull", "cannot start: ImagePullBackOff");
         assertThat(told.state()).isEqualTo("Creating");
         scenario.change(ValkeyKind.IMAGE, image, Manifests.image(Scenario.SERVER_VERSION));
         scenario.check(cluster).settled(HEALING);

@@ -268,7 +268,8 @@ class ActionsIT extends SharedBed {
         bed.deletePod(cluster, member);
 
         assertThat(cluster.run(member))
-                .isEqualTo(new Rejected("member lost-00001 has had its pod; a lost pod is replaced under a new name"));
+                .isEqualTo(
+                        new Rejected("ValkeyNode lost-00001 has had its pod; a lost pod is replaced under a new name"));
         assertThat(cluster.view().pods()).isEmpty();
     }
 

@@ -71,11 +71,16 @@ build_released() {
     step_done
 }
 
+# The released commits had these types package-private, so no program could name the records inside them. japicmp takes those
+# records for public all the same, because every member of an interface is.
+NEVER_VISIBLE="$BASE.kubernetes.Answer;$BASE.kubernetes.OwnedWriter;$BASE.valkey.Reply"
+
 # compare COMMIT JAR: writes what JAR breaks to $WORK/report.
 compare() {
     "$JAVA_HOME/bin/java" "${BRIEF[@]}" -jar "$KEPT/japicmp-$JAPICMP.jar" --old "$KEPT/$1.jar" --new "$2" \
         --old-classpath "$(libraries)" --new-classpath "$(libraries)" \
-        --include "$(paste -sd';' <<<"$PACKAGES")" --include-exclusively --no-annotations --only-incompatible \
+        --include "$(paste -sd';' <<<"$PACKAGES")" --include-exclusively --exclude "$NEVER_VISIBLE" \
+        --no-annotations --only-incompatible \
         --error-on-binary-incompatibility --error-on-source-incompatibility >"$WORK/report" 2>&1
 }
 

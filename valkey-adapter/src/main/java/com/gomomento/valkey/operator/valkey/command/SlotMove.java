@@ -33,6 +33,9 @@ final class SlotMove {
     private static final Duration LONGEST_CALL = Duration.ofMillis(1500);
     private static final int SLOTS_AT_A_TIME = 64;
 
+    /** For this long after the target was given slots, the source may be told so without another look. */
+    private static final Duration FRESH = Duration.ofMillis(400);
+
     /**
      * How many keys are weighed before slots are opened. A server lists a slot only from its beginning, so the further keys of a
      * fuller slot are weighed when their turn comes.
@@ -230,8 +233,14 @@ final class SlotMove {
                 .filter(slot -> left.containsKey(slot) ? left.get(slot) == 0 : !moving.contains(slot))
                 .map(SlotSet::of)
                 .toList());
+        long stale = System.nanoTime() + FRESH.toNanos();
         tell(target, setSlot(empty.and(moving), "NODE", target.now().id()));
-        tell(source, setSlot(empty, "NODE", target.now().id()));
+        // While this operator was held up, another one may have moved the slots back. No server would then own them.
+        // A source that is not told hears of the new owner through gossip, or from the next call.
+        // This narrows the race and does not end it, because the command itself can be slow on its way.
+        if (System.nanoTime() < stale) {
+            tell(source, setSlot(empty, "NODE", target.now().id()));
+        }
         advanced |= sender.sentAny() || !empty.isEmpty();
     }
 

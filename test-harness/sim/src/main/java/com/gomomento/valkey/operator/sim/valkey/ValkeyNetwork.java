@@ -203,7 +203,8 @@ public final class ValkeyNetwork {
 
     // What servers need from the world
 
-    long now() {
+    /** Returns the simulated time in milliseconds. */
+    public long now() {
         return timeline.nowMillis();
     }
 

@@ -36,6 +36,7 @@ final class SlotMover {
     private static final int SLOTS_AT_A_TIME = 128;
     private static final int KEYS_AT_A_TIME = 16;
     private static final int BATCHES_A_CALL = 12;
+    private static final long FRESH_MILLIS = 400;
 
     private final ValkeyNetwork network;
     private final Server source;
@@ -134,17 +135,26 @@ final class SlotMover {
 
     private Optional<String> give(SlotSet slots, SlotSet moving) {
         SlotSet empty = slots.minus(source.slotsWithKeys());
+        long stale = network.now() + FRESH_MILLIS;
         return each(empty.and(moving), slot -> target.setSlotNode(slot, target.id()))
-                .or(() -> each(empty, slot -> source.setSlotNode(slot, target.id())));
+                .or(() -> each(empty, stale, slot -> source.setSlotNode(slot, target.id())));
     }
 
     /** Sends one command per slot, all in one round trip. Returns the first problem, or empty. */
     private Optional<String> each(SlotSet slots, IntFunction<Reply> command) {
+        return each(slots, Long.MAX_VALUE, command);
+    }
+
+    /** The same, but an operator that was held up until after {@code staleMillis} sends nothing. */
+    private Optional<String> each(SlotSet slots, long staleMillis, IntFunction<Reply> command) {
         if (slots.isEmpty()) {
             return Optional.empty();
         }
         if (!goesOn.getAsBoolean()) {
             return Optional.of("no answer within 2 s");
+        }
+        if (network.now() > staleMillis) {
+            return Optional.empty();
         }
         for (SlotRange range : slots.ranges()) {
             for (int slot = range.first(); slot <= range.last(); slot++) {

@@ -13,7 +13,7 @@ from rendering import CHART, DEPLOY, ROOT, RefusedError, Tree, helm, leaves, nes
 
 DEFAULTS = yaml.safe_load((CHART / "values.yaml").read_text())
 PEERS = [{"ipBlock": {"cidr": "10.0.0.1/32"}}]
-ALL_OBJECTS: Tree = {"watchNamespace": "shop", "networkPolicy": {"enabled": True},
+ALL_OBJECTS: Tree = {"watchNamespace": "shop", "networkPolicy": {"enabled": True}, "replicaCount": 2,
                      "monitoring": {"metricsPort": 8080, "rules": True, "podMonitor": {"enabled": True}}}
 
 
@@ -82,6 +82,21 @@ class Options(unittest.TestCase):
         self.assertEqual({"pool": "true", "kubernetes.io/os": "linux"}, spec["nodeSelector"])
         self.assertEqual(own, spec["tolerations"][:2])
         self.assertEqual(["node.kubernetes.io/unreachable"], [toleration["key"] for toleration in spec["tolerations"][2:]])
+
+    def test_two_operators_are_spread_and_evicted_one_at_a_time(self) -> None:
+        rendered = render({"replicaCount": 2})
+        (spread,), budget = pod(rendered)["spec"]["topologySpreadConstraints"], rendered["PodDisruptionBudget/valkey-operator"]["spec"]
+        for selector in (spread.pop("labelSelector"), budget.pop("selector")):
+            self.assertLess(selector["matchLabels"].items(), pod(rendered)["metadata"]["labels"].items())
+        self.assertEqual({"topologyKey": "kubernetes.io/hostname", "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway",
+                          "matchLabelKeys": ["pod-template-hash"]}, spread)
+        self.assertEqual({"maxUnavailable": 1, "unhealthyPodEvictionPolicy": "AlwaysAllow"}, budget)
+
+    def test_own_spread_replaces_that_of_two_operators(self) -> None:
+        own = [{"maxSkew": 1, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"}]
+        rendered = render({"replicaCount": 2, "topologySpreadConstraints": own})
+        self.assertEqual(own, pod(rendered)["spec"]["topologySpreadConstraints"])
+        self.assertIn("PodDisruptionBudget/valkey-operator", rendered)
 
     def test_common_labels_and_annotations_are_everywhere_and_stay_text(self) -> None:
         text = 'a: "b"\n---\n{{ fail "c" }} # ü'

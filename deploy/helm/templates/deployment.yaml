@@ -48,6 +48,17 @@ spec:
       {{ $field }}: {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- end }}
+      {{- if and (gt (int .Values.replicaCount) 1) (not .Values.topologySpreadConstraints) }}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          # With DoNotSchedule, a full Kubernetes node counts as a place for the next pod, and an upgrade can wait for it forever.
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {{- include "valkey-operator.podSelector" . | nindent 14 }}
+          # Old pods don't count during an upgrade. Otherwise both new pods could land on one Kubernetes node.
+          matchLabelKeys: [pod-template-hash]
+      {{- end }}
       securityContext:
         runAsNonRoot: true
         seccompProfile:

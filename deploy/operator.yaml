@@ -51,6 +51,14 @@ rules:
   - apiGroups: [""]
     resources: [services, configmaps, secrets]
     verbs: [get, list, watch, create, patch]
+  # Leads clients to the primary of a standalone cluster, and to each pod from outside of Kubernetes. Without these
+  # rights, only clusters that use neither work.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [delete]
   # Replaces the immutable Secret with the internal users' passwords. Without it, everything but their rotation works.
   - apiGroups: [""]
     resources: [secrets]

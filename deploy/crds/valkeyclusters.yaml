@@ -46,6 +46,9 @@ spec:
                 'metadata.name is \'' + self.metadata.name
                 + '\', but it may have at most 57 lower-case letters, digits and \'-\', must start with a letter and must not end with \'-\''
               message: metadata.name may have at most 57 lower-case letters, digits and '-', must start with a letter and must not end with '-'
+            - rule: >-
+                self.metadata.name.size() <= 54 || !has(self.spec.external) && (!has(self.spec.mode) || self.spec.mode == 'Cluster')
+              message: with mode Standalone or with external, metadata.name may have at most 54 characters, because the names of Services begin with it
           properties:
             apiVersion: {type: string}
             kind: {type: string}
@@ -66,6 +69,22 @@ spec:
                     'shards %d and replicasPerShard %d make %d pods, but a cluster may have at most 500'.format(
                     [self.shards, self.replicasPerShard, self.shards * (1 + self.replicasPerShard)])
                   message: a cluster may have at most 500 pods, counted as shards * (1 + replicasPerShard)
+                - rule: "(has(self.mode) ? self.mode : 'Cluster') == (has(oldSelf.mode) ? oldSelf.mode : 'Cluster')"
+                  fieldPath: .mode
+                  message: mode cannot be changed after the cluster was created; create a new cluster
+                - rule: "!has(self.mode) || self.mode == 'Cluster' || self.shards == 1"
+                  fieldPath: .shards
+                  messageExpression: "'shards is %d, but mode Standalone allows only 1'.format([self.shards])"
+                  message: mode Standalone allows only 1 shard
+                - rule: "!has(self.mode) || self.mode == 'Cluster' || !has(self.autoscaling)"
+                  fieldPath: .autoscaling
+                  message: autoscaling changes the number of shards, so it is only for mode Cluster
+                - rule: "!has(self.mode) || self.mode == 'Cluster' || !has(self.external)"
+                  fieldPath: .external
+                  message: external is only for mode Cluster; set service.type to reach a standalone cluster from outside
+                - rule: "!has(self.service) || has(self.mode) && self.mode == 'Standalone'"
+                  fieldPath: .service
+                  message: service is only for mode Standalone; set external to reach a sharded cluster from outside
               properties:
                 configRef:
                   type: string
@@ -74,6 +93,12 @@ spec:
                     Example: small
                   minLength: 1
                   maxLength: 253
+                mode:
+                  type: string
+                  description: >-
+                    Cluster divides the data among shards, and needs clients that support Valkey Cluster. Standalone is one primary
+                    with its replicas behind a Service, for every client. It cannot be changed. If it is not set, it is Cluster.
+                  enum: [Cluster, Standalone]
                 shards:
                   type: integer
                   format: int32
@@ -233,6 +258,88 @@ spec:
                       description: >-
                         Logs a client in as the user that the common name of its certificate names. It needs Valkey 9.0 or newer.
                         Default: false.
+                service:
+                  type: object
+                  description: Shapes the Services {cluster}-primary and {cluster}-replicas. It is only for mode Standalone.
+                  x-kubernetes-validations:
+                    - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || has(self.type) && self.type == 'LoadBalancer'"
+                      message: loadBalancerSourceRanges needs the type LoadBalancer
+                  properties:
+                    type:
+                      type: string
+                      description: >-
+                        Type of both Services. If it is not set, it is ClusterIP. The other types need users with passwords.
+                      enum: [ClusterIP, NodePort, LoadBalancer]
+                    annotations: &serviceAnnotations
+                      type: object
+                      description: >-
+                        Annotations for the Service, such as those that configure a load balancer. Up to 64 entries. Example:
+                        {example.com/internal: "true"}
+                      maxProperties: 64
+                      additionalProperties:
+                        type: string
+                        maxLength: 4096
+                      x-kubernetes-validations:
+                        - rule: self.all(name, !name.startsWith('valkey.gomomento.com/'))
+                          message: the prefix valkey.gomomento.com/ is reserved for the operator
+                        - rule: self.all(name, name.matches('^([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$'))
+                          message: annotations may only have names that Kubernetes allows, such as team or example.com/team
+                    loadBalancerSourceRanges: &sourceRanges
+                      type: array
+                      description: >-
+                        Networks from which the load balancer accepts clients. If the list is empty, it accepts all. Up to 64 items.
+                        Example: [203.0.113.0/24]
+                      maxItems: 64
+                      items:
+                        type: string
+                        format: cidr
+                external:
+                  type: object
+                  description: >-
+                    Lets clients outside of Kubernetes reach a sharded cluster, through the Service {cluster}-external. It needs Valkey
+                    9.0 or newer, and users with passwords.
+                  required: [domain]
+                  properties:
+                    domain:
+                      type: string
+                      description: >-
+                        Each pod tells clients the name {pod}.{domain}. Every name below the domain must lead to the Service, also for
+                        clients inside Kubernetes. Up to 189 characters. Example: orders.example.com
+                      maxLength: 189
+                      x-kubernetes-validations:
+                        - rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9]{0,61}[A-Za-z0-9])?[.])*[A-Za-z0-9]([-A-Za-z0-9]{0,61}[A-Za-z0-9])?[.]?$')
+                          messageExpression: >-
+                            'domain is \'' + self + '\', allowed is a DNS name without a wildcard, such as orders.example.com'
+                          message: domain must be a DNS name without a wildcard, such as orders.example.com
+                    firstPort:
+                      type: integer
+                      format: int32
+                      description: >-
+                        The port that leads to all pods. The pods get the ports after it, two for each pod. From 1 to 65533. Default: 32000.
+                        Example: 7000
+                      default: 32000
+                      minimum: 1
+                      maximum: 65533
+                    announce:
+                      type: boolean
+                      description: >-
+                        Set it to false to get the Service and its address first. The pods then keep telling clients their addresses inside
+                        Kubernetes. Default: true.
+                    service:
+                      type: object
+                      description: Shapes the Service.
+                      x-kubernetes-validations:
+                        - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || !has(self.type) || self.type == 'LoadBalancer'"
+                          message: loadBalancerSourceRanges needs the type LoadBalancer
+                      properties:
+                        type:
+                          type: string
+                          description: >-
+                            Type of the Service. If it is not set, it is LoadBalancer. With NodePort, its ports are also its node ports.
+                            ClusterIP is for a gateway of your own.
+                          enum: [ClusterIP, NodePort, LoadBalancer]
+                        annotations: *serviceAnnotations
+                        loadBalancerSourceRanges: *sourceRanges
                 placement:
                   type: object
                   description: The zones and Kubernetes nodes that pods may run on.
@@ -673,6 +780,19 @@ spec:
                 endpoint:
                   type: string
                   description: Host and port for clients.
+                external:
+                  type: object
+                  description: Where clients outside of Kubernetes find the cluster. A field is empty while it is not known.
+                  properties:
+                    address:
+                      type: string
+                      description: IP address or host name of the load balancer.
+                    endpoint:
+                      type: string
+                      description: Host and port for clients outside of Kubernetes.
+                    dnsRecord:
+                      type: string
+                      description: The DNS record to create for spec.external, such as *.orders.example.com A 203.0.113.7.
                 selector:
                   type: string
                   description: Label selector for the pods of the primaries, one for each shard. Autoscalers count these pods.

@@ -1,4 +1,9 @@
 package com.gomomento.valkey.operator.kubernetes;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
@@ -313,6 +318,12 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     }
 
     @Override
+public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
+    ClientWriter clients = new ClientWriter(writer, mirror);
+    return all(actions, action -> clients.run(owner, action));
+}
+
+@Override
     public List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         return all(resizes, resize -> executor.resize(owner, resize));
     }

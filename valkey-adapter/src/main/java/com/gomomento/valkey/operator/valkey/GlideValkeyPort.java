@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.valkey;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.command.StandaloneServers;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -165,6 +168,9 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     @Override
+public Optional<StandalonePort> standalone() { return Optional.of(new StandaloneServers(connections, fanOut, limits)); }
+
+@Override
     public Optional<TlsPort> tls() {
         return Optional.of(certificates);
     }

@@ -89,7 +89,7 @@ public record Account(String name, List<String> logins, List<String> permissions
 
     /** True for the operator's own users. */
     public boolean internal() {
-        return name.equals(InternalUsers.OPERATOR) || name.equals(InternalUsers.REPLICATION);
+        return InternalUsers.ALL.contains(name);
     }
 
     /**

@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.core.access;
+import java.util.stream.Stream;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.Endpoint;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -44,14 +47,23 @@ public final class TlsSecret {
         return switch (examine.apply(TlsFiles.of(secret.data(), ""))) {
             case Examination.Faulty(String fault) -> faulty(name + ": " + fault);
             case Examination.Sound sound ->
-                unfit(sound, cluster.host(), now)
+                unfit(sound, cluster, now)
                         .map(fault -> faulty("TLS cert in Secret " + quoted + fault))
                         .orElse(sound);
         };
     }
 
-    private static Optional<String> unfit(Examination.Sound files, String host, Instant now) {
-        for (String name : List.of(host, "*." + host)) {
+    /** Returns the names under which clients reach the servers, apart from those of the headless Service. */
+private static Stream<String> furtherNames(ClusterDeclaration cluster) {
+    Endpoint endpoint = cluster.endpoint(Optional.empty());
+    return cluster.reach().isStandalone()
+        ? Stream.of(ServiceName.PRIMARY, ServiceName.REPLICAS).map(service -> endpoint.host(cluster.key(), service))
+        : cluster.reach().external().map(external -> "*." + external.domain()).stream();
+}
+
+private static Optional<String> unfit(Examination.Sound files, ClusterDeclaration cluster, Instant now) {
+    Stream<String> uncovered = furtherNames(cluster).filter(name -> !files.names().contains("*" + name.substring(name.indexOf('.'))));
+    for (String name : Stream.concat(Stream.of(cluster.host(), "*." + cluster.host()), uncovered).toList()) {
             if (!files.names().contains(name)) {
                 return Optional.of(" missing SAN \"" + name + "\"");
             }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class AccessRules {
 
-    private static final Set<String> RESERVED = Set.of(InternalUsers.OPERATOR, InternalUsers.REPLICATION);
+    
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
     private static final Pattern GLOB = Pattern.compile("[^\\p{Z}\\p{Cc}]+");
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
@@ -78,7 +78,7 @@ final class AccessRules {
 
     private AclUser resolve(String where, UserDeclaration user) {
         String username = user.username();
-        if (RESERVED.contains(username)) {
+        if (InternalUsers.ALL.contains(username)) {
             problems.add(where + " names user '" + username + "', but this name is reserved for the operator");
         }
         if (!TOKEN.matcher(username).matches()) {

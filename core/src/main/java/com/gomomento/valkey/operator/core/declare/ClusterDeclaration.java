@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.declare;
+import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -43,6 +44,7 @@ import java.util.TreeMap;
  * @param dnsDomain of the Kubernetes that it is in
  * @param requests its annotations with the operator's prefix
  * @param podOptions further fields of its pods
+ * @param details further fields
  */
 public record ClusterDeclaration(
         ClusterKey key,
@@ -65,7 +67,7 @@ public record ClusterDeclaration(
         String rotation,
         String dnsDomain,
         SortedMap<String, String> requests,
-        PodOptions podOptions) {
+        PodOptions podOptions, DeclarationDetails details) {
 
     /** Annotation: each new value asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
@@ -83,6 +85,30 @@ public record ClusterDeclaration(
         tolerations = List.copyOf(tolerations);
         podAnnotations = Check.sortedCopy(podAnnotations);
     }
+
+/** Creates the declaration of a sharded cluster that only pods reach. */
+public ClusterDeclaration(
+        ClusterKey key,
+        String uid,
+        long generation,
+        boolean deleting,
+        Optional<Instant> formedAt,
+        String configRef,
+        int shards,
+        int replicasPerShard,
+        List<UserDeclaration> acl,
+        Optional<String> tlsSecret,
+        List<String> zones,
+        Optional<ZoneSpread> zoneSpread,
+        SortedMap<String, String> nodeSelector,
+        List<Toleration> tolerations,
+        SortedMap<String, String> podAnnotations,
+        boolean paused,
+        Tls tls,
+        String rotation,
+        String dnsDomain,
+        SortedMap<String, String> requests,
+        PodOptions podOptions) { this(key, uid, generation, deleting, formedAt, configRef, shards, replicasPerShard, acl, tlsSecret, zones, zoneSpread, nodeSelector, tolerations, podAnnotations, paused, tls, rotation, dnsDomain, requests, podOptions, DeclarationDetails.NONE); }
 
     /** Creates a declaration without further annotations and fields for pods. */
     public ClusterDeclaration(
@@ -193,27 +219,32 @@ public record ClusterDeclaration(
 
     /** Returns a copy with this {@code status.formedAt}. */
     public ClusterDeclaration withFormedAt(Instant at) {
-        return with(Optional.of(at), rotation, dnsDomain, requests);
+        return with(Optional.of(at), rotation, dnsDomain, requests, details);
     }
 
     /** Returns a copy with this value of the annotation {@code rotate-credentials}, and this DNS domain. */
     public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
-        return with(formedAt, otherRotation, otherDomain, requests);
+        return with(formedAt, otherRotation, otherDomain, requests, details);
     }
 
     /** Returns a copy with those of these annotations that have the operator's prefix. */
     public ClusterDeclaration withRequests(Map<String, String> annotations) {
         SortedMap<String, String> ours = new TreeMap<>(annotations);
         ours.keySet().removeIf(name -> !name.startsWith(SpecResolver.RESERVED_PREFIX));
-        return with(formedAt, rotation, dnsDomain, ours);
-    }
+        return with(formedAt, rotation, dnsDomain, ours, details); }
+
+/** Returns a copy with this mode and these Services. */
+public ClusterDeclaration withReach(Reach reach) { return with(formedAt, rotation, dnsDomain, requests, details.withReach(reach)); }
+
+/** Returns the mode, and the Services that clients use. */
+public Reach reach() { return details.reach(); }
 
     /** Returns how clients reach the cluster, given this fingerprint of its TLS Secret. */
     public Endpoint endpoint(Optional<Fingerprint> secret) {
-        return new Endpoint(dnsDomain, tlsSecret.map(_ -> tls), secret);
+        return new Endpoint(dnsDomain, tlsSecret.map(_ -> tls), secret, reach());
     }
 
-    /** Returns the DNS name of the cluster's Service. */
+    /** Returns the DNS name of the cluster's headless Service. */
     public String host() {
         return endpoint(Optional.empty()).host(key);
     }
@@ -222,7 +253,7 @@ public record ClusterDeclaration(
             Optional<Instant> formed,
             String otherRotation,
             String otherDomain,
-            SortedMap<String, String> otherRequests) {
+            SortedMap<String, String> otherRequests, DeclarationDetails otherDetails) {
         return new ClusterDeclaration(
                 key,
                 uid,
@@ -243,8 +274,7 @@ public record ClusterDeclaration(
                 tls,
                 otherRotation,
                 otherDomain,
-                otherRequests,
-                podOptions);
+                otherRequests, podOptions, otherDetails);
     }
 
     /** Returns the time in the annotation {@link #RESTART}; empty without it, or if it is no RFC 3339 time. */

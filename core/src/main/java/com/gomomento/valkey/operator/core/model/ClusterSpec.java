@@ -75,8 +75,11 @@ public record ClusterSpec(
         return shards * membersPerShard();
     }
 
-    /** Returns the DNS name that leads clients to the members. */
+    /** Returns the DNS name of the headless Service, which lists the members. */
     public String endpointHost() {
         return endpoint.host(key);
     }
+
+/** Returns the mode, and the Services that clients use. */
+public Reach reach() { return endpoint.reach(); }
 }

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
+import java.util.Set;
 
 /**
  * The ACL users that the operator creates in every cluster. Users can't take these names: the custom resources refuse
@@ -12,5 +13,20 @@ public final class InternalUsers {
     /** Replicas log in to their primary as this user, and so does the target of a slot migration to the source. */
     public static final String REPLICATION = "_replication";
 
-    private InternalUsers() {}
+    /**
+     * Only in a standalone cluster: the user that asks a server at a doubtful address for its id. It may only run {@code INFO}.
+     */
+    public static final String IDENTITY = OPERATOR + "-identity";
+
+    /** The names of all of them. */
+public static final Set<String> ALL = Set.of(OPERATOR, REPLICATION, IDENTITY);
+
+private InternalUsers() {}
+
+    /** Returns the password of {@link #IDENTITY}. It may reach a stranger, who can't work out the operator's from it. */
+    public static SecretText identityPassword(SecretText operator) {
+        return SecretText.of(SecretText.of(IDENTITY + operator.reveal()).sha256Hex());
+    }
+
+
 }

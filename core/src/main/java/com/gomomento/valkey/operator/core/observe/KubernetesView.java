@@ -23,6 +23,7 @@ import java.util.SortedMap;
  * @param rotation the change of the internal passwords that is under way
  * @param certificates the Secret with TLS files that pods mount
  * @param surroundings what it does not own and depends on
+ * @param details further objects
  */
 public record KubernetesView(
         SortedMap<NodeName, NodeRecord> records,
@@ -35,13 +36,27 @@ public record KubernetesView(
         OptionalInt minAvailable,
         Optional<Rotation> rotation,
         Optional<MountedCertificates> certificates,
-        Surroundings surroundings) {
+        Surroundings surroundings, ViewDetails details) {
 
     /** Copies the maps. */
     public KubernetesView {
         records = Check.sortedCopy(records);
         pods = Check.sortedCopy(pods);
     }
+
+/** Creates the view of an adapter that writes no objects for clients. */
+public KubernetesView(
+        SortedMap<NodeName, NodeRecord> records,
+        SortedMap<NodeName, PodView> pods,
+        boolean servicePresent,
+        Optional<String> serverConfig,
+        Optional<Credentials> credentials,
+        boolean credentialsStored,
+        Optional<AclFile> aclFile,
+        OptionalInt minAvailable,
+        Optional<Rotation> rotation,
+        Optional<MountedCertificates> certificates,
+        Surroundings surroundings) { this(records, pods, servicePresent, serverConfig, credentials, credentialsStored, aclFile, minAvailable, rotation, certificates, surroundings, ViewDetails.NONE); }
 
     /** Creates a view that knows no Kubernetes nodes. */
     public KubernetesView(
@@ -94,15 +109,20 @@ public record KubernetesView(
 
     /** Returns a copy with other pods. */
     public KubernetesView withPods(SortedMap<NodeName, PodView> other) {
-        return with(other, surroundings);
+        return with(other, surroundings, details);
     }
 
     /** Returns a copy with other surroundings. */
     public KubernetesView withSurroundings(Surroundings other) {
-        return with(pods, other);
-    }
+        return with(pods, other, details); }
 
-    private KubernetesView with(SortedMap<NodeName, PodView> otherPods, Surroundings around) {
+/** Returns a copy with these objects for clients. */
+public KubernetesView withClientObjects(ClientObjects objects) { return with(pods, surroundings, details.withClientObjects(Optional.of(objects))); }
+
+/** Returns the objects by which clients find the cluster; none if the adapter can't write them. */
+public ClientObjects clientObjects() { return details.clientObjects().orElse(ClientObjects.NONE); }
+
+    private KubernetesView with(SortedMap<NodeName, PodView> otherPods, Surroundings around, ViewDetails further) {
         return new KubernetesView(
                 records,
                 otherPods,
@@ -113,8 +133,7 @@ public record KubernetesView(
                 aclFile,
                 minAvailable,
                 rotation,
-                certificates,
-                around);
+                certificates, around, further);
     }
 
     /**

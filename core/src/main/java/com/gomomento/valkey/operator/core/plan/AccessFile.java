@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Rotation;
@@ -38,9 +39,16 @@ public final class AccessFile {
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
                     + " +config|set +acl|setuser +acl|deluser +client|kill"
                     + " +function|dump +function|restore +function|list +function|load +select"
-                    + " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
+                    ;
 
-    /**
+private static final String OPERATOR_KEY_RIGHTS = " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
+
+    /** What the operator needs of standalone servers in addition: to change their roles, and to end a primary without a loss. */
+private static final String STANDALONE_RIGHTS = " +multi +exec +replicaof +client|pause +client|unpause +shutdown";
+
+private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +info";
+
+/**
      * What one member needs on another: to follow it, and to write the keys of slots that move there. All of {@code cluster} has
      * to be given for {@code cluster|syncslots}, so the topology commands are taken away again. A copy over two channels
      * begins with {@code SYNC}. {@code PFCOUNT} counts as a read, but changes its key and is passed on like a write.
@@ -79,10 +87,20 @@ public final class AccessFile {
      * @param rotation has further passwords of theirs
      */
     public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation) {
-        List<Credentials> valid = rotation.map(both -> List.of(both.previous(), both.next(), credentials))
+    return render(clients, credentials, rotation, ClusterMode.CLUSTER);
+}
+
+/** Like {@link #render(List, Credentials, Optional)}, for servers of this mode. */
+public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation, ClusterMode mode) {
+    boolean standalone = mode == ClusterMode.STANDALONE;
+    List<Credentials> valid = rotation.map(both -> List.of(both.previous(), both.next(), credentials))
                 .orElse(List.of(credentials));
         List<String> lines = new ArrayList<>();
-        lines.add(internal(InternalUsers.OPERATOR, valid.stream().map(Credentials::operator), OPERATOR_RIGHTS));
+        lines.add(internal(InternalUsers.OPERATOR, valid.stream().map(Credentials::operator),
+    OPERATOR_RIGHTS + (standalone ? STANDALONE_RIGHTS : "") + OPERATOR_KEY_RIGHTS));
+if (standalone) {
+    lines.add(internal(InternalUsers.IDENTITY, valid.stream().map(Credentials::operator).map(InternalUsers::identityPassword), IDENTITY_RIGHTS));
+}
         lines.add(
                 internal(InternalUsers.REPLICATION, valid.stream().map(Credentials::replication), REPLICATION_RIGHTS));
         if (clients.stream().noneMatch(line -> line.startsWith("user " + DEFAULT_USER + " "))) {
@@ -125,7 +143,7 @@ public final class AccessFile {
         if (BLANK_OR_CONTROL.matcher(name).find()) {
             return Optional.of("username holds a blank or control character; allowed is one word");
         }
-        if (name.equals(InternalUsers.OPERATOR) || name.equals(InternalUsers.REPLICATION)) {
+        if (InternalUsers.ALL.contains(name)) {
             return Optional.of("username " + name + " is reserved for the operator");
         }
         if (!user.passwordHashes().stream().allMatch(hash -> HASH.matcher(hash).matches())) {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param slotsAssigned slots with an owner in the majority view, 0 to 16384
  * @param version of the server, if the spec is usable
  * @param endpoint host and port for clients
+ * @param details further fields
  */
 public record ClusterStatus(
         ClusterState state,
@@ -34,7 +35,7 @@ public record ClusterStatus(
         int desiredNodes,
         int slotsAssigned,
         Optional<String> version,
-        String endpoint) {
+        String endpoint, StatusDetails details) {
 
     public static final String PROGRESSING = "Progressing";
     public static final String STALLED = "Stalled";
@@ -49,6 +50,20 @@ public record ClusterStatus(
         conditions = List.copyOf(conditions);
         nodes = List.copyOf(nodes);
     }
+
+/** Creates the status of a cluster that only pods reach. */
+public ClusterStatus(
+        ClusterState state,
+        String message,
+        long observedGeneration,
+        List<Condition> conditions,
+        int shards,
+        List<Node> nodes,
+        int readyNodes,
+        int desiredNodes,
+        int slotsAssigned,
+        Optional<String> version,
+        String endpoint) { this(state, message, observedGeneration, conditions, shards, nodes, readyNodes, desiredNodes, slotsAssigned, version, endpoint, StatusDetails.NONE); }
 
     /**
      * True if this status describes a cluster that is still being created. While an input can't be used, the state does not show
@@ -105,10 +120,7 @@ public record ClusterStatus(
                 nodes,
                 readyNodes,
                 desiredNodes,
-                slotsAssigned,
-                version,
-                endpoint);
-    }
+                slotsAssigned, version, endpoint, details); }
 
     /**
      * A line of {@code status.nodes}.

@@ -1,4 +1,9 @@
 package com.gomomento.valkey.operator.core.plan;
+import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
+import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
+import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
+import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
+import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -103,7 +108,7 @@ public final class Planner {
             new MoveApartRule(),
             new BudgetRule(),
             new BookkeepingRule(),
-            new AccessRule());
+            new AccessRule(), new PrimaryRouteRule(), new StandaloneServicesRule(), new ExternalServiceRule(), new AnnounceRule(), new ConnectionRule());
 
     /** Rules that change what runs. They rest while no usable spec is known. */
     private static final Set<Class<? extends Rule>> CHANGES = Set.of(

@@ -104,6 +104,15 @@ public final class ServerConfig {
             "cluster-preferred-endpoint-type",
             "hostname");
 
+    /**
+     * A standalone server starts as a replica of a port at which nothing listens. As a primary, it would empty a replica that still looks
+     * for a dead primary at its address.
+     */
+    private static final Map<String, String> STANDALONE = Map.of("cluster-enabled", "no", "replicaof", "127.0.0.1 1");
+
+    /** Without a cluster bus, only these pings tell a replica that its primary is alive. */
+    private static final String PING_PERIOD = "repl-ping-replica-period";
+
     /** How servers copy their data, unless the user sets it. Servers take these at run time, too. */
     public static final SortedMap<String, String> COPY_DEFAULTS =
             Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(
@@ -168,9 +177,14 @@ public final class ServerConfig {
         }
         Resources resources = spec.server().resources();
         replicaBuffer(users, leftByData(resources, maxmemory)).ifPresent(limit -> directives.put(BUFFER_LIMIT, limit));
-        // An older server does not start with these.
-        if (spec.server().version().compareTo(V9_0) >= 0) {
-            SortedMap<String, String> ofV9 = new TreeMap<>(Map.of(
+        if (spec.reach().isStandalone()) {
+    directives.putAll(STANDALONE);
+    if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {
+        directives.put(PING_PERIOD, "1");
+    }
+} else if (spec.server().version().compareTo(V9_0) >= 0) {
+            // An older server does not start with these.
+SortedMap<String, String> ofV9 = new TreeMap<>(Map.of(
                     "shutdown-on-sigterm",
                     "failover",
                     "slot-migration-max-failover-repl-bytes",
@@ -349,7 +363,7 @@ public final class ServerConfig {
     public static boolean standsForElection(ClusterSpec spec, long downSeconds) {
         long factor = number(spec, "cluster-replica-validity-factor", 10);
         Duration limit =
-                nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, "repl-ping-replica-period", 10));
+                nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 10));
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 

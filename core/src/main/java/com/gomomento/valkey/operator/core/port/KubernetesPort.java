@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.port;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
@@ -41,6 +42,17 @@ public interface KubernetesPort {
     default List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         ActionResult refusal = new ActionResult.Rejected("this Kubernetes can't resize a running pod");
         return Collections.nCopies(resizes.size(), refusal);
+    }
+
+    /**
+     * Writes objects by which clients find the cluster, in parallel where that is faster. It is asked only of an adapter whose views
+     * have {@link com.gomomento.valkey.operator.core.observe.ViewDetails#clientObjects}.
+     *
+     * @return one result per action, in the order of {@code actions}
+     */
+    default List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
+        ActionResult refusal = new ActionResult.Rejected("this Kubernetes adapter can't do that");
+        return Collections.nCopies(actions.size(), refusal);
     }
 
     /**

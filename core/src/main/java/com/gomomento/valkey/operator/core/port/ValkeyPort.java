@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.port;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -88,7 +89,10 @@ public interface ValkeyPort {
         return Optional.empty();
     }
 
-    /**
+    /** Returns the means for {@code mode: Standalone}. Without them, such a cluster is Invalid. */
+default Optional<StandalonePort> standalone() { return Optional.empty(); }
+
+/**
      * How to reach one member's server.
      *
      * @param name name of the member
@@ -99,6 +103,7 @@ public interface ValkeyPort {
      * @param tls how to verify the server; empty for plain text
      * @param mustBe set if another pod may have the address by now. Without TLS, a port then opens no new connection with the
      *     password until the server has named this node id. A connection that is open already may be used.
+     * @param mode a standalone server has no cluster bus, so it is asked for its id in another way
      */
     record Target(
             NodeName name,
@@ -106,8 +111,7 @@ public interface ValkeyPort {
             int port,
             SecretText password,
             SortedSet<String> directives,
-            Optional<Trust> tls,
-            Optional<NodeId> mustBe) {
+            Optional<Trust> tls, Optional<NodeId> mustBe, ClusterMode mode) {
         /** Refuses a blank address and ports outside 1 to 65535. */
         public Target {
             directives = Collections.unmodifiableSortedSet(new TreeSet<>(directives));
@@ -117,7 +121,12 @@ public interface ValkeyPort {
             }
         }
 
-        /** Creates a target whose address is known to be the member's. */
+        /** Creates a target in a sharded cluster. */
+public Target(NodeName name, String ip, int port, SecretText password, SortedSet<String> directives, Optional<Trust> tls, Optional<NodeId> mustBe) {
+    this(name, ip, port, password, directives, tls, mustBe, ClusterMode.CLUSTER);
+}
+
+/** Creates a target whose address is known to be the member's. */
         public Target(
                 NodeName name,
                 String ip,
@@ -140,12 +149,14 @@ public interface ValkeyPort {
 
         /** Returns a copy that gives the password only to the server with this node id. */
         public Target onlyIf(NodeId id) {
-            return new Target(name, ip, port, password, directives, tls, Optional.of(id));
-        }
+            return new Target(name, ip, port, password, directives, tls, Optional.of(id), mode); }
+
+/** Returns a copy for a server of this mode. */
+public Target in(ClusterMode other) { return new Target(name, ip, port, password, directives, tls, mustBe, other); }
 
         /** Returns how to reach another member of the same cluster. */
         public Target at(NodeName member, String address) {
-            return new Target(member, address, port, password, new TreeSet<>(), tls);
+            return new Target(member, address, port, password, new TreeSet<>(), tls, Optional.empty(), mode);
         }
     }
 }

@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile;
+import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -121,18 +124,31 @@ public final class ReconcileLoop {
                 if (declaration.deleting()) {
                     yield new Outcome(ledger, UNDECODABLE_POLL, false);
                 }
-                Plan plan = Planner.halted(declaration, published, reason, ledger, now);
-                plan.events().forEach(journal::record);
-                publish(declaration, published, plan);
-                yield new Outcome(plan.ledger(), plan.requeueAfter(), false);
+                yield halt(declaration, published, reason, ledger, now);
             }
 
-            case KubernetesPort.Present present ->
+            case KubernetesPort.Present present when !canRun(present) -> halt(present.declaration(), present.published(),
+    "this program supports neither spec.mode Standalone nor spec.external", ledger, now);
+case KubernetesPort.Present present ->
                 step(present, ledger.of(present.declaration().uid(), now), now, clock);
         };
     }
 
-    /** The phases of a step after {@link #adopt}. A comment says why each write before the plan can't wait for it. */
+    /** False if an embedder's ports lack what the cluster needs. */
+private boolean canRun(KubernetesPort.Present cluster) {
+    Reach reach = cluster.declaration().reach();
+    boolean hasServices = cluster.view().details().clientObjects().isPresent();
+    return reach.isStandalone() ? hasServices && valkey.standalone().isPresent() : hasServices || reach.external().isEmpty();
+}
+
+private Outcome halt(ClusterDeclaration declaration, Optional<ClusterStatus> published, String reason, Ledger ledger, Instant now) {
+    Plan plan = Planner.halted(declaration, published, reason, ledger, now);
+    plan.events().forEach(journal::record);
+    publish(declaration, published, plan);
+    return new Outcome(plan.ledger(), plan.requeueAfter(), false);
+}
+
+/** The phases of a step after {@link #adopt}. A comment says why each write before the plan can't wait for it. */
     private Outcome step(KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
         Phases step = new Phases(cluster, ledger, now, clock);
         step.handOver(); // The kubelet is already ending the primary of a deleted pod.
@@ -165,7 +181,8 @@ public final class ReconcileLoop {
         private final Resolution resolution;
         private final Optional<ClusterSpec> spec;
         private final Optional<Trust> tls;
-        private final Context context;
+        private final Optional<StandaloneShard> standalone;
+private final Context context;
         private final UrgentFailovers urgent;
         private Ledger ledger;
         private Duration spentOnAccess = Duration.ZERO;
@@ -181,12 +198,8 @@ public final class ReconcileLoop {
                     ? Optional.of(usable)
                     : ledger.lastGood();
             this.tls = Targets.trust(cluster, ledger.access());
-            this.context = new Context(
-                    cluster.declaration().key(),
-                    Targets.of(cluster.view(), tls, spec, ledger, now),
-                    valkey,
-                    journal,
-                    clock);
+            this.standalone = cluster.declaration().reach().isStandalone() ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock)) : Optional.empty();
+this.context = new Context(cluster.declaration().key(), Targets.of(cluster, tls, spec, ledger, now), standalone.isPresent() ? standalone.get() : valkey, journal, clock);
             this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
         }
 
@@ -195,11 +208,14 @@ public final class ReconcileLoop {
         }
 
         Observation observe() {
-            return PodlessServers.observe(valkey, context.targets(), tls, cluster.view(), ledger.endings());
+            KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
+Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
+return standalone.map(shard -> shard.whole(seen)).orElse(seen);
         }
 
         void elect(Observation seen) {
-            urgent.watch(seen);
+            standalone.ifPresent(StandaloneShard::endSuperseded);
+urgent.watch(seen);
             valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
             ledger = urgent.noted();
         }
@@ -213,7 +229,7 @@ public final class ReconcileLoop {
         }
 
         Plan plan(Observation observation) {
-            Ledger informed = SlotSurvey.ask(valkey, context.targets(), observation.reports(), spec, ledger);
+            Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, ledger);
             Plan plan =
                     planning.plan(cluster.declaration(), resolution, observation, cluster.published(), informed, now);
             plan.events().forEach(journal::record);

@@ -136,11 +136,11 @@ public final class Admission {
         Optional.ofNullable(charges.remove(name)).ifPresent(budgets::release);
     }
 
-    /** Returns the UID of the cluster that would miss the object. Of other kinds than members, a cluster reads only its own names. */
+    /** Returns the UID of the cluster that would miss the object. Of other kinds than members and EndpointSlices, a cluster reads only its own names. */
     private Optional<String> wantedBy(Cached<?> object) {
         return object.owner()
                 .filter(owner -> switch (kind) {
-                    case POD, NODE -> true;
+                    case POD, NODE, ENDPOINT_SLICE -> true;
                     case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
                         Observer.reads(
                                         kind,

@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -37,7 +39,8 @@ public final class Mirror {
     final KindCache<Catalog.Entry<Catalog.AccessRole>> roles;
     public final KindCache<Decoded<PodView>> pods;
     final KindCache<Readers.ServiceSeen> services;
-    public final KindCache<Readers.ConfigMapSeen> configMaps;
+    final KindCache<Optional<ClientManifests.Read>> slices;
+public final KindCache<Readers.ConfigMapSeen> configMaps;
     public final KindCache<Readers.SecretSeen> secrets;
     final KindCache<Readers.BudgetSeen> budgets;
 
@@ -60,7 +63,8 @@ public final class Mirror {
         roles = cache(ResourceKind.ROLE, Readers::role);
         pods = cache(ResourceKind.POD, Readers::pod);
         services = cache(ResourceKind.SERVICE, Readers::service);
-        configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
+        slices = cache(ResourceKind.ENDPOINT_SLICE, ClientManifests::slice);
+configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
         secrets = cache(ResourceKind.SECRET, Readers::secret);
         budgets = cache(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
         otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
@@ -78,7 +82,24 @@ public final class Mirror {
                         (namespace, uid) -> clusters.since(namespace, uid).isPresent()));
     }
 
-    /** Returns why the mirror may lack objects of this cluster. */
+    /** Returns the objects by which clients find this cluster. */
+public ClientObjects clientObjects(ClusterDeclaration cluster) {
+    return ClientObjects.of(Stream.of(
+                    clientObjects(services, Readers.ServiceSeen::forClients, cluster),
+                    clientObjects(slices, Function.identity(), cluster),
+                    clientObjects(configMaps, Readers.ConfigMapSeen::forClients, cluster))
+            .flatMap(Function.identity())
+            .toList());
+}
+
+private static <T> Stream<ClientObjects.Seen> clientObjects(KindCache<T> cache, Function<T, Optional<ClientManifests.Read>> part, ClusterDeclaration cluster) {
+    return cache.ownedBy(cluster.key().namespace(), cluster.uid()).stream()
+            .flatMap(object -> part.apply(object.value())
+                    .map(read -> new ClientObjects.Seen(read.object(), object.uid(), object.resourceVersion(), read.intact(), read.address()))
+                    .stream());
+}
+
+/** Returns why the mirror may lack objects of this cluster. */
     Optional<String> gap(ClusterDeclaration cluster) {
         String namespace = cluster.key().namespace();
         long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
@@ -119,7 +140,8 @@ public final class Mirror {
             case ROLE -> roles;
             case POD -> pods;
             case SERVICE -> services;
-            case CONFIG_MAP -> configMaps;
+            case ENDPOINT_SLICE -> slices;
+case CONFIG_MAP -> configMaps;
             case SECRET -> secrets;
             case DISRUPTION_BUDGET -> budgets;
             case OTHER_BUDGET -> otherBudgets;

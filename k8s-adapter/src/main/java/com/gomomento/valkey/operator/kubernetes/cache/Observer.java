@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
+import java.util.stream.Stream;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -106,7 +109,7 @@ public final class Observer {
                     own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
                     own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
                     new Surroundings(
-                            mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer()));
+                            mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer())).withClientObjects(mirror.clientObjects(declaration));
             // An object may have been left out while the others were read.
             refuse(mirror.gap(declaration));
             boolean invalid = seen.status()
@@ -122,15 +125,15 @@ public final class Observer {
         }
     }
 
-    /** Returns the names under which a cluster has objects of a kind, other than members. */
+    /** Returns the names under which a cluster has objects of a kind, other than members and EndpointSlices. */
     public static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
         return switch (kind) {
-            case SERVICE -> List.of(Names.service(key));
-            case CONFIG_MAP -> List.of(Names.serverConfig(key));
+            case SERVICE -> Stream.concat(Stream.of(Names.service(key)), Stream.of(ServiceName.values()).map(name -> Names.forClients(key, name.suffix()))).toList();
+            case CONFIG_MAP -> List.of(Names.serverConfig(key), Names.forClients(key, ClientObject.Connection.SUFFIX));
             case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
             case SECRET ->
                 List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
-            case CLUSTER, NODE, POD, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> List.of();
+            case CLUSTER, NODE, POD, ENDPOINT_SLICE, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> List.of();
         };
     }
 

@@ -93,11 +93,17 @@ public final class Readers {
             Optional<Rotation> rotation,
             Optional<MountedCertificates> certificates) {}
 
-    /** The {@code valkey.conf} in the ConfigMap. */
-    public record ConfigMapSeen(Optional<String> serverConfig) {}
+    /** The {@code valkey.conf} in a ConfigMap, or what it tells applications. */
+public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManifests.Read> forClients) {}
 
-    /** Whether the Service is as the operator would create it now, and its {@code publishNotReadyAddresses}. */
-    public record ServiceSeen(boolean upToDate, boolean namesUnready) {}
+    /**
+     * A Service.
+     *
+     * @param upToDate whether it is the headless Service as the operator would create it now
+     * @param namesUnready {@code publishNotReadyAddresses}
+     * @param forClients what it is, if it is one of the others
+     */
+    public record ServiceSeen(boolean upToDate, boolean namesUnready, Optional<ClientManifests.Read> forClients) {}
 
     /**
      * The PodDisruptionBudget's {@code minAvailable}. Empty if the rest differs from what the operator would create
@@ -139,7 +145,7 @@ public final class Readers {
                         .toArray(String[]::new));
             case POD, NODE -> object.tooLarge("");
             case SECRET -> object.tooLarge("data.");
-            case CONFIG, IMAGE, ROLE, SERVICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE -> Optional.empty();
+            case CONFIG, IMAGE, ROLE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE -> Optional.empty();
         };
         return field.map(sentence -> kind.kind() + " " + object.objectName().name() + ": " + sentence);
     }
@@ -177,7 +183,7 @@ public final class Readers {
     }
 
     public static ConfigMapSeen configMap(KubeObject object) {
-        return new ConfigMapSeen(object.at("data").text(Names.CONFIG_KEY));
+        return new ConfigMapSeen(object.at("data").text(Names.CONFIG_KEY), ClientManifests.connection(object));
     }
 
     public static SecretSeen secret(KubeObject object) {
@@ -215,7 +221,7 @@ public final class Readers {
 
     public static ServiceSeen service(KubeObject object) {
         return new ServiceSeen(
-                OwnedObjects.isHeadlessService(object), object.at("spec").flag("publishNotReadyAddresses"));
+                OwnedObjects.isHeadlessService(object), object.at("spec").flag("publishNotReadyAddresses"), ClientManifests.service(object));
     }
 
     public static Machine machine(KubeObject node) {

@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -136,7 +138,7 @@ public final class ResourceDecoder {
                 "",
                 Endpoint.PLAIN.dnsDomain(),
                 new TreeMap<>(),
-                PodFields.options(spec));
+                PodFields.options(spec), DeclarationDetails.NONE.withReach(ReachFields.of(spec)));
     }
 
     /**
@@ -201,7 +203,7 @@ public final class ResourceDecoder {
                 status.integer("desiredNodes").orElse(0),
                 status.integer("slotsAssigned").orElse(0),
                 status.text("version"),
-                status.text("endpoint").orElse("")));
+                status.text("endpoint").orElse(""), StatusDetails.NONE.withExternal(ReachFields.address(status))));
     }
 
     private static ClusterStatus.Condition readCondition(Fields condition) {

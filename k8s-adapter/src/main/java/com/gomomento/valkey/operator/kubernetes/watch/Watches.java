@@ -116,7 +116,7 @@ public final class Watches implements AutoCloseable {
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
         Optional<ResourceKind> first = switch (kind) {
             case POD -> Optional.of(ResourceKind.NODE);
-            case NODE, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> Optional.of(ResourceKind.CLUSTER);
+            case NODE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> Optional.of(ResourceKind.CLUSTER);
             case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
         };
         try {
@@ -148,10 +148,10 @@ public final class Watches implements AutoCloseable {
         mirror.clusters.in(namespace).forEach(cluster -> wake(Mirror.key(cluster.name()), OBJECT_UPDATED));
     }
 
-    /** Does without Nodes if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
+    /** Does without Nodes and EndpointSlices if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
     private static void awaitList(ResourceKind kind, KindWatch<?> watch) throws InterruptedException {
         while (!watch.synced().await(100, TimeUnit.MILLISECONDS)) {
-            if (kind == ResourceKind.MACHINE && watch.health().trouble().isPresent()) {
+            if ((kind == ResourceKind.MACHINE || kind == ResourceKind.ENDPOINT_SLICE) && watch.health().trouble().isPresent()) {
                 return;
             }
         }
@@ -173,7 +173,7 @@ public final class Watches implements AutoCloseable {
             case MACHINE -> mirror.tenantsOf(name.name()).forEach(key -> wake(key, related));
             case OTHER_BUDGET ->
                 mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
-            case NODE, POD, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
+            case NODE, POD, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
                 Optional<Cached.Owner> before = change.before().flatMap(Cached::owner);
                 Optional<Cached.Owner> after = change.after().flatMap(Cached::owner);
                 before.ifPresent(owner -> wake(new ClusterKey(name.namespace(), owner.name()), related));

@@ -32,7 +32,8 @@ public final class OwnedWriter {
 
     public static final String MANAGER = "?fieldManager=" + Markers.OPERATOR;
 
-    private static final int FORBIDDEN = 403;
+    static final String UNDONE = " did not keep the change; an admission webhook may have undone it";
+private static final int FORBIDDEN = 403;
 
     /** The changed object would be invalid, for instance with two ports of the same name. */
     private static final int UNPROCESSABLE = 422;
@@ -332,7 +333,7 @@ public final class OwnedWriter {
                 return new ActionResult.Rejected(OLD_CRDS);
             }
             return new ActionResult.Rejected(kind.kind() + " " + name.name()
-                    + " did not keep the change; an admission webhook may have undone it");
+                    + UNDONE);
         }
         return before.equals(Optional.of(reply.body().resourceVersion()))
                 ? new ActionResult.AlreadyDone()

@@ -146,7 +146,7 @@ public final class Observer {
         }
     }
 
-    private static String kept(String value) {
+    static String kept(String value) {
         return value.length() > LONGEST_DIRECTIVE ? TOO_LONG : value;
     }
 

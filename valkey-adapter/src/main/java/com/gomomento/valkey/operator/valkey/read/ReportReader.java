@@ -23,12 +23,14 @@ import java.util.regex.Pattern;
 /** Turns the answers to one observation into a report. */
 public final class ReportReader {
 
-    /** The questions for every node, in one round trip. {@link #read} expects the answers in this order. */
+    static final List<String> INFO = List.of("INFO", "server", "replication", "persistence", "memory", "stats", "keyspace");
+
+/** The questions for every node, in one round trip. {@link #read} expects the answers in this order. */
     static final List<List<String>> QUESTIONS = List.of(
             List.of("CLUSTER", "MYID"),
             List.of("CLUSTER", "NODES"),
             List.of("CLUSTER", "INFO"),
-            List.of("INFO", "server", "replication", "persistence", "memory", "stats", "keyspace"),
+            INFO,
             List.of("CLUSTER", "GETSLOTMIGRATIONS"));
 
     /** The value of {@code master_link_down_since_seconds} on a replica whose link was never up. */
@@ -125,7 +127,7 @@ public final class ReportReader {
         }
     }
 
-    private static Unreachable.Reason reason(Reply.Refusal refusal) {
+    static Unreachable.Reason reason(Reply.Refusal refusal) {
         if (refusal.hasCode("LOADING")) {
             return Unreachable.Reason.LOADING;
         }
@@ -174,7 +176,7 @@ public final class ReportReader {
         };
     }
 
-    private static ReplicaLink link(InfoText info) throws MalformedReply {
+    static ReplicaLink link(InfoText info) throws MalformedReply {
         boolean up = info.text("master_link_status").equals("up");
         String down = "master_link_down_since_seconds";
         return new ReplicaLink(

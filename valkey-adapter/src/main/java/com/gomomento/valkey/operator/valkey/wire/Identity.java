@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.valkey.wire;
+import java.util.List;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
@@ -16,6 +19,8 @@ import java.util.Optional;
  *
  * <p>On the port for clients, a server tells nothing before a login. On the cluster bus, it answers anybody's PING with a PONG
  * that carries its node id, and does not remember the sender. The question does not contain the expected id.
+ *
+ * <p>A standalone server has no bus. It is asked for its {@code run_id} as a user that may do nothing else, with another password.
  */
 public final class Identity {
 
@@ -28,7 +33,10 @@ public final class Identity {
     private static final int ID_TO = 80;
     private static final byte[] SIGNATURE = ascii("RCmb");
 
-    private Identity() {}
+    private static final String RUN_ID = "run_id:";
+private static final int LINES_BEFORE_RUN_ID = 100;
+
+private Identity() {}
 
     /**
      * Returns why the password must not be sent to a target; empty if it may. With TLS the certificate decides instead.
@@ -39,7 +47,10 @@ public final class Identity {
         if (target.mustBe().isEmpty() || target.tls().isPresent()) {
             return Optional.empty();
         }
-        // A firewall may close the bus to the operator. So only the port for clients tells whether a server is gone or
+        if (target.mode() == ClusterMode.STANDALONE) {
+    return standaloneStranger(target, target.mustBe().get(), limit);
+}
+// A firewall may close the bus to the operator. So only the port for clients tells whether a server is gone or
         // hangs.
         return silence(target, limit).or(() -> stranger(target, target.mustBe().get(), limit));
     }
@@ -70,9 +81,7 @@ public final class Identity {
             byte[] named = Arrays.copyOfRange(head, ID_FROM, ID_TO);
             return Arrays.equals(named, ascii(expected.value()))
                     ? Optional.empty()
-                    : Optional.of(new Unreachable(
-                            Reason.AUTHENTICATION,
-                            "another server has the address " + target.ip() + ", so the operator does not log in"));
+                    : another(target);
         } catch (IOException e) {
             return Optional.of(new Unreachable(
                     Reason.COMPLAINS,
@@ -81,7 +90,30 @@ public final class Identity {
         }
     }
 
-    /** A PING is the message of type 0. All that it could say about its sender stays zero. */
+    private static Optional<Unreachable> standaloneStranger(Target target, NodeId expected, Duration limit) {
+    long end = System.nanoTime() + limit.toNanos();
+    RespSocket socket = new RespSocket(target);
+    try (socket) {
+        socket.connect(target.port(), limit);
+        socket.send(List.of(List.of("AUTH", InternalUsers.IDENTITY, InternalUsers.identityPassword(target.password()).reveal()), List.of("INFO", "server")));
+        String line = socket.line(end);
+        for (int i = 0; i < LINES_BEFORE_RUN_ID && !line.startsWith("-") && !line.startsWith(RUN_ID); i++) {
+            line = socket.line(end);
+        }
+        if (line.startsWith("-") && SocketProbe.complaint(line) != Reason.AUTHENTICATION) {
+            return Optional.of(new Unreachable(SocketProbe.complaint(line), "the server at " + target.ip() + " does not name its id, so the operator does not log in"));
+        }
+        return line.equals(RUN_ID + expected) ? Optional.empty() : another(target);
+    } catch (IOException e) {
+        return Optional.of(SocketProbe.failure(e, socket.wasAccepted(), limit));
+    }
+}
+
+private static Optional<Unreachable> another(Target target) {
+    return Optional.of(new Unreachable(Reason.AUTHENTICATION, "another server has the address " + target.ip() + ", so the operator does not log in"));
+}
+
+/** A PING is the message of type 0. All that it could say about its sender stays zero. */
     private static byte[] ping() {
         return ByteBuffer.allocate(MESSAGE_BYTES)
                 .put(SIGNATURE)

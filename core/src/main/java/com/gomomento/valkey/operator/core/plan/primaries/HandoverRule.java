@@ -52,8 +52,7 @@ public final class HandoverRule implements Rule {
         Member keeper = seat.keeper().orElseThrow();
         Optional<Member> heir = heir(shard, owner, keeper, situation);
         Member next = heir.orElse(keeper);
-        Optional<String> obstacle = obstacle(shard, owner, keeper, heir, situation);
-        draft.because(
+        Optional<String> obstacle = obstacle(owner, keeper, heir, situation).or(() -> obstacleOfHeir(shard, owner, next, situation)); draft.because(
                 Reason.Kind.PROGRESS,
                 "pod " + next.name() + " becomes the primary in place of " + owner.name(),
                 obstacle);
@@ -64,8 +63,7 @@ public final class HandoverRule implements Rule {
         }
     }
 
-    private static Optional<String> obstacle(
-            Shard shard, Member owner, Member keeper, Optional<Member> heir, Situation situation) {
+    private static Optional<String> obstacle(Member owner, Member keeper, Optional<Member> heir, Situation situation) {
         // A primary that may end at any moment does not wait for its own successor if another replica can take over.
         boolean urgent = owner.outlivesPod() && heir.isPresent();
         if (!urgent) {
@@ -74,11 +72,12 @@ public final class HandoverRule implements Rule {
                 return lack;
             }
         }
-        return ViewAgreement.slotsObstacle(owner, situation)
-                .or(situation::obstacle)
-                .or(() -> Succession.linkObstacle(heir.orElse(keeper), situation))
-                .or(() -> Succession.evictionObstacle(heir.orElse(keeper), owner, situation))
-                .or(() -> situation.shards().values().stream()
+return ViewAgreement.slotsObstacle(owner, situation).or(situation::obstacle);
+}
+
+private static Optional<String> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
+    return Succession.linkObstacle(heir, situation).or(() -> Succession.evictionObstacle(heir, owner, situation))
+.or(() -> situation.shards().values().stream()
                         .filter(other -> !other.equals(shard) && stirs(other, situation))
                         .findFirst()
                         .map(other -> "shard " + other.id().index() + " has settled on its primary"));

@@ -102,20 +102,20 @@ public final class TakeoverRule implements Rule {
         boolean forbidden = ServerConfig.forbidsElections(situation.spec());
         boolean stale = misled || forbidden || followers.stream().allMatch(member -> stale(member, situation));
         Optional<Member> beyond = siblingBeyondACut(shard, best);
-        String why;
+        boolean alone = Succession.voters(best).size() == 1;
+String why;
         if (misled) {
             why = "another server has the old primary's IP address, so the replicas would copy its data";
         } else if (forbidden) {
             why = "cluster-replica-no-failover keeps its replicas from being elected";
-        } else {
-            why = stale
-                    ? "its replicas have been disconnected for too long to be elected"
+        } else if (alone) { why = "no other shard can elect one"; } else { why = stale ? "its replicas have been disconnected for too long to be elected"
                     : "too few primaries are left to elect one";
         }
         if (mayBeAlive(primary, best, situation) || (!stale && electable(best, situation))) {
             if (Succession.reachesMajority(best)) {
-                tellOfElection(shard, followers.size(), draft);
-            } else {
+                tellOfElection(shard, followers.size(), draft); } else if (alone) {
+draft.because(Reason.Kind.UNSERVED, "the primary of shard " + shard.id().index() + " does not answer; a replica takes over once Kubernetes reports that it has stopped");
+} else {
                 draft.because(
                         Reason.Kind.UNSERVED,
                         "shard " + shard.id().index()

@@ -79,9 +79,8 @@ public final class Deaths {
     }
 
     private static boolean diedSoon(Member member, ObservedCluster cluster) {
-        return member.pod()
-                .filter(pod -> pod.finished()
-                        && (pod.createdAt().plus(SOON).isAfter(cluster.now())
+        // A standalone primary is told to shut down when it hands over.
+return member.pod().filter(pod -> pod.finished() && !(pod.phase() == PodView.Phase.SUCCEEDED && member.record().status().lifecycle() == Lifecycle.LEAVING) && (pod.createdAt().plus(SOON).isAfter(cluster.now())
                                 || member.record().status().lifecycle() == Lifecycle.JOINING))
                 .isPresent();
     }

@@ -125,7 +125,7 @@ public record Situation(
     private static Optional<AclFile> accessFile(ClusterSpec spec, Basis basis, KubernetesView kubernetes) {
         return basis == Basis.PODS
                 ? kubernetes.aclFile()
-                : kubernetes.credentials().map(credentials -> AccessFile.render(spec.acl(), credentials));
+                : kubernetes.credentials().map(credentials -> AccessFile.render(AccessFile.clients(spec.acl()), credentials, Optional.empty(), spec.reach().mode()));
     }
 
     private static boolean quorum(ObservedCluster cluster, Map<ShardId, Shard> shards, List<Member> misplaced) {

@@ -129,8 +129,7 @@ public final class Succession {
                 .filter(MemberBelief::handshake)
                 .toList();
         // A server that has just joined may connect to a peer twice, once for the peer's MEET and once because of
-        // gossip. The peer
-        // keeps one connection, so the link can be gone for a moment when that handshake ends.
+        // gossip. The peer keeps one connection, so the link can be gone for a moment when that handshake ends.
         long linked = voters.stream()
                 .filter(voter -> voter.linkUp() && linksBack(voter.id(), replica, situation))
                 .filter(voter -> handshakes.stream().noneMatch(line -> line.ip().equals(voter.ip())))

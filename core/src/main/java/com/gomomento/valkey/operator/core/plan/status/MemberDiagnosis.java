@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
+import com.gomomento.valkey.operator.core.model.Role;
+import java.util.Optional;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -182,6 +184,10 @@ final class MemberDiagnosis {
                 .map(name -> "; it runs on Kubernetes node " + name)
                 .orElse("");
         boolean known = since.plus(NOTICING).isBefore(situation.now());
+if (!known && hasHandedOver(member, situation)) {
+    draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name());
+    return;
+}
         draft.because(
                 Reason.Kind.SILENT,
                 "pod " + member.name() + " has not answered the operator since "
@@ -190,7 +196,13 @@ final class MemberDiagnosis {
                         + (known && situation.missing().reachedByPeers(member) ? ", and the other pods reach it" : ""));
     }
 
-    /** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
+    /** A standalone primary stops when it hands over, a moment before Kubernetes says so. */
+private static boolean hasHandedOver(Member member, Situation situation) {
+    Shard shard = situation.shardOf(member);
+    return member.role().equals(Optional.of(Role.PRIMARY)) && shard.owner().isPresent() && shard.replaced().stream().anyMatch(member::is);
+}
+
+/** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
     private static String why(Member member) {
         return switch (member.report()) {
             case NodeReport.Unreachable(NodeReport.Unreachable.Reason reason, String detail) ->

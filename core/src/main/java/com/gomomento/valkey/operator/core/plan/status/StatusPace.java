@@ -53,6 +53,6 @@ public record StatusPace(ClusterStatus status, Instant at) {
                 status.desiredNodes(),
                 status.slotsAssigned(),
                 status.version(),
-                status.endpoint());
+                status.endpoint(), status.details());
     }
 }

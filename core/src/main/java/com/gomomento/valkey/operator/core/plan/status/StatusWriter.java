@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.status;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -73,7 +74,7 @@ public final class StatusWriter {
                 situation.spec().members(),
                 situation.missing().servedInAll().size(),
                 Optional.of(version(situation)),
-                situation.spec().endpointHost() + ":" + ServerConfig.CLIENT_PORT);
+                situation.spec().endpoint().clientHost(situation.spec().key()) + ":" + ServerConfig.CLIENT_PORT, StatusDetails.NONE.withExternal(Outside.of(situation)));
     }
 
     /**
@@ -142,7 +143,7 @@ public final class StatusWriter {
             Optional<ClusterStatus> published,
             List<ClusterStatus.Node> nodes,
             String problem) {
-        String endpoint = declaration.host() + ":" + ServerConfig.CLIENT_PORT;
+        String endpoint = declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
         boolean creating = published.filter(ClusterStatus::creating).isPresent();
         return new ClusterStatus(
                 ClusterState.INVALID,
@@ -162,7 +163,7 @@ public final class StatusWriter {
                 declaration.shards() * (1 + declaration.replicasPerShard()),
                 published.map(ClusterStatus::slotsAssigned).orElse(0),
                 published.flatMap(ClusterStatus::version),
-                published.map(ClusterStatus::endpoint).orElse(endpoint));
+                published.map(ClusterStatus::endpoint).orElse(endpoint), published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
     }
 
     private static ClusterState state(Situation situation, Draft draft) {

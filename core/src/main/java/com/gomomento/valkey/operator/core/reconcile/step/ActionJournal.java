@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -29,8 +32,9 @@ public final class ActionJournal {
     private ActionJournal() {}
 
     /** Returns the line for {@code action}; empty for the operator's own bookkeeping. */
-    static Optional<Journal.Entry> entry(ClusterKey key, Action action) {
+    public static Optional<Journal.Entry> entry(ClusterKey key, Action action) {
         return switch (action) {
+case ClientAction write -> Optional.of(ofClients(key, write));
             case KubernetesAction write -> ofWrite(key, write);
             case ResizePod resize ->
                 line(
@@ -92,7 +96,7 @@ public final class ActionJournal {
                 List.of("node", record.name().value());
             case KubernetesAction.WriteRecordStatus record ->
                 List.of("node", record.name().value());
-            case KubernetesAction ofCluster -> List.of();
+            case KubernetesAction _, ClientAction _ -> List.of();
             case ResizePod pod -> List.of("pod", pod.name().value());
             case ValkeyAction command -> List.of("node", command.node().value());
         };
@@ -137,7 +141,17 @@ public final class ActionJournal {
         };
     }
 
-    private static Journal.Entry ofCommand(ClusterKey key, ValkeyAction action) {
+    private static Journal.Entry ofClients(ClusterKey key, ClientAction action) {
+    ClientObject object = action.object();
+    String name = key.name() + "-" + object.suffix();
+    if (action instanceof ClientAction.Delete) {
+        return of(key, CONTROLLER, "deleting object for clients", "kind", object.kind(), "name", name);
+    }
+    String pods = object instanceof ClientObject.EndpointSlice slice ? slice.pods().keySet().stream().map(NodeName::value).collect(Collectors.joining(",")) : "";
+    return of(key, CONTROLLER, "writing object for clients", "kind", object.kind(), "name", name, "pods", pods);
+}
+
+private static Journal.Entry ofCommand(ClusterKey key, ValkeyAction action) {
         return switch (action) {
             case ValkeyAction.Meet meet ->
                 of(

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -42,7 +43,8 @@ public final class Execution {
                 case KubernetesAction _ ->
                     collect(batch, kubernetes.execute(cluster, as(KubernetesAction.class, batch)));
                 case ResizePod _ -> collect(batch, kubernetes.resize(cluster, as(ResizePod.class, batch)));
-                case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
+                case ClientAction _ -> collect(batch, kubernetes.writeForClients(cluster, as(ClientAction.class, batch)));
+case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
             }
         }
         send(commands, plannedAt);

@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.MountedCertificates;
@@ -49,11 +51,11 @@ public final class Targets {
 
     /** Returns the servers to ask, for a caller that has no ledger. */
     public static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
-        return of(cluster.view(), trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
-    }
+        return of(cluster, trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now); }
 
     public static SortedMap<NodeName, ValkeyPort.Target> of(
-            KubernetesView view, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
+            KubernetesPort.Present cluster, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
+KubernetesView view = cluster.view();
         SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
         // Most pods note the same directives, so each text is read once.
         Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
@@ -73,16 +75,22 @@ public final class Targets {
                                     directives.computeIfAbsent(
                                             Optional.ofNullable(
                                                     pod.annotations().get(Markers.DIRECTIVES)),
-                                            _ -> ServerConfig.directivesOf(pod, spec)),
-                                    tls,
-                                    mustBe(pod, view)));
+                                            _ -> directives(pod, spec, view)), tls, mustBe(pod, view), cluster.declaration().reach().mode()));
                 }
             }
         }
         return targets;
     }
 
-    /**
+    private static SortedSet<String> directives(PodView pod, Optional<ClusterSpec> spec, KubernetesView view) {
+    SortedSet<String> names = ServerConfig.directivesOf(pod, spec);
+    if (view.clientObjects().service(ServiceName.EXTERNAL).isPresent()) {
+        names.addAll(Announcement.DIRECTIVES);
+    }
+    return names;
+}
+
+/**
      * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays is sure to
      * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
      */

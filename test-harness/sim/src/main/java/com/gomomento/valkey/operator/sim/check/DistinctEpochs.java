@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * S11: a node that claims slots has a config epoch above 0. Two nodes that claim slots before they know any other node
- * have different epochs. Once nodes know each other, the engine finds free epochs by itself.
+ * have different epochs. Once nodes know each other, the engine finds free epochs by itself. Standalone servers may have the same term, because the Service chooses between them.
  */
 public final class DistinctEpochs extends Invariant {
 
@@ -25,7 +25,7 @@ public final class DistinctEpochs extends Invariant {
 
     @Override
     public void afterCommand(ValkeyAction action, Server server) {
-        if (!(action instanceof ValkeyAction.ClaimSlots)) {
+        if (!(action instanceof ValkeyAction.ClaimSlots) || server.standalone().isPresent()) {
             return;
         }
         check(server.configEpoch() > 0, action.node() + " claims slots with config epoch 0");

@@ -59,7 +59,10 @@ public abstract class Invariant {
     /** A command of an operator took effect. */
     public void afterCommand(ValkeyAction action, Server server) {}
 
-    /** A process is about to end. */
+    /** An operator is about to end a standalone server without waiting for its replicas. */
+public void stops(Roster.Instance instance) {}
+
+/** A process is about to end. */
     public void ending(Roster.Instance instance) {}
 
     /** The kernel is about to kill a process, because its container holds more memory than it may. */

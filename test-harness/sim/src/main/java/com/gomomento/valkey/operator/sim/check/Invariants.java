@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.check;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener.Verb;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -42,7 +43,7 @@ public final class Invariants implements WriteListener {
                 new HonestStatus(truth),
                 new Secrecy(truth),
                 new RoomForCopies(truth),
-                new UsersInForce(truth));
+                new UsersInForce(truth), new OnePrimary(truth), new NewerData(truth), new ClosedToStrangers(truth), new AnnouncedPorts(truth, alone));
     }
 
     /** Checks one more from now on. */
@@ -87,7 +88,10 @@ public final class Invariants implements WriteListener {
         all.forEach(invariant -> invariant.afterCommand(action, server));
     }
 
-    /** A process is about to end. */
+    /** An operator is about to end a standalone server without waiting for its replicas. */
+public void stops(Roster.Instance instance) { all.forEach(invariant -> invariant.stops(instance)); }
+
+/** A process is about to end. */
     public void ending(Roster.Instance instance) {
         all.forEach(invariant -> invariant.ending(instance));
     }

@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
+import java.util.stream.Stream;
+import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -44,7 +47,12 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
                 .toList();
     }
 
-    /**
+    /** Returns the objects by which clients find a cluster. */
+public ClientObjects clientObjects(String clusterUid) {
+    return SimKubernetesPort.clientObjects(Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> owned(kind, clusterUid).stream()));
+}
+
+/**
      * True if a pod should have ended more than 10 s ago, but nobody can confirm it: its Kubernetes node is dead or cut off. A
      * cluster can be complete without such a pod, and without one that only the garbage collector calls Failed.
      */

@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import java.util.stream.Stream;
+import java.util.List;
 
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -28,11 +31,10 @@ public final class UsersInForce extends Invariant {
     /** Returns a sentence about the first server whose users differ from its spec. */
     public static Optional<String> firstGap(Truth truth) {
         for (Stored cluster : truth.clusters()) {
-            Set<String> wanted = truth.api()
-                    .get(ObjectKey.catalog(Kind.CONFIG, cluster.cluster().spec().config()))
-                    .flatMap(config ->
-                            ((Content.Config) config.content()).config().acl())
-                    .filter(users -> !users.isEmpty())
+List<UserDeclaration> shared = truth.api().get(ObjectKey.catalog(Kind.CONFIG, cluster.cluster().spec().config()))
+.flatMap(config -> ((Content.Config) config.content()).config().acl()).orElse(List.of());
+Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream()).toList())
+.filter(users -> !users.isEmpty())
                     .map(users -> users.stream()
                             .flatMap(user -> user.passwordHashes().stream().map(hash -> user.username() + " #" + hash))
                             .collect(Collectors.toSet()))

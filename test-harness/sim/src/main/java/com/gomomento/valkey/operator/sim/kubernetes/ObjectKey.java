@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -36,7 +37,16 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
         return of(Kind.SERVICE, cluster, "");
     }
 
-    static ObjectKey budget(ClusterKey cluster) {
+    /** EndpointSlices share the kind and the watch of Services here. */
+static ObjectKey forClients(ClusterKey cluster, ClientObject object) {
+    return switch (object) {
+        case ClientObject.Service _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
+        case ClientObject.EndpointSlice _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
+        case ClientObject.Connection _ -> of(Kind.CONFIG_MAP, cluster, "-" + object.suffix());
+    };
+}
+
+static ObjectKey budget(ClusterKey cluster) {
         return of(Kind.DISRUPTION_BUDGET, cluster, "");
     }
 

@@ -1,4 +1,11 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
@@ -87,6 +94,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
+public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
+    return actions.stream().map(action -> runner.run(owner, action)).toList();
+}
+
+@Override
     public boolean refresh(ClusterDeclaration cluster) {
         return Stream.of(
                         ObjectKey.cluster(cluster.key()),
@@ -129,14 +141,27 @@ public final class SimKubernetesPort implements KubernetesPort {
                 own(ObjectKey.budget(key), uid)
                         .map(SimKubernetesPort::minAvailable)
                         .orElse(OptionalInt.empty()));
-        return new Present(
+        ClientObjects forClients = clientObjects(Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> mirror.ownedBy(kind, uid).stream()));
+// Other worlds do without the ConfigMap for applications, which would only make each of them longer.
+if (!cluster.cluster().spec().reach().equals(Reach.DEFAULT) || !forClients.byKey().isEmpty()) {
+    view = view.withClientObjects(forClients);
+}
+return new Present(
                 declaration(key, cluster),
                 mirror.catalog(),
                 view.withSurroundings(nodes.surroundings()),
                 cluster.cluster().status());
     }
 
-    /** Converts a ValkeyCluster to the type that the core uses. */
+    /** Returns those of these objects by which clients find a cluster. */
+public static ClientObjects clientObjects(Stream<Stored> objects) {
+    return ClientObjects.of(objects
+            .flatMap(stored -> stored.content() instanceof Content.ForClients(ClientObject object, Optional<String> address)
+                    ? Stream.of(new ClientObjects.Seen(object, stored.uid(), Long.toString(stored.version()), true, address)) : Stream.empty())
+            .toList());
+}
+
+/** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
         return new ClusterDeclaration(
@@ -147,15 +172,14 @@ public final class SimKubernetesPort implements KubernetesPort {
                 content.formedAt(),
                 content.spec().config(),
                 content.spec().shards(),
-                content.spec().replicasPerShard(),
-                List.of(),
+                content.spec().replicasPerShard(), content.spec().acl(),
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
                 Check.sortedCopy(Map.of()),
                 List.of(),
                 content.spec().podAnnotations(),
-                content.spec().paused());
+                content.spec().paused()).withReach(content.spec().reach());
     }
 
     /** Returns the limits that Kubernetes makes of these quantities. */

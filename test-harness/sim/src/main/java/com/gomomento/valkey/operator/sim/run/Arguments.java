@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.sim.run;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
+import com.gomomento.valkey.operator.sim.world.Scenario;
 
 import java.util.Iterator;
 import java.util.List;
@@ -18,10 +20,12 @@ import java.util.TreeSet;
  */
 record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
 
-    private static final long DEFAULT_SEEDS = 300;
+    static final String SHARDED = "sharded";
+
+private static final long DEFAULT_SEEDS = 300;
     private static final long NANOS_PER_MINUTE = 60_000_000_000L;
     private static final Set<String> FLAGS = Set.of("--trace", "--probe", "--small-scope");
-    private static final Set<String> VALUES = Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story");
+    private static final Set<String> VALUES = Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story", "--worlds");
 
     static Arguments read(String... args) {
         Arguments read = new Arguments(new TreeSet<>(), new TreeMap<>());
@@ -59,7 +63,19 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
         return Optional.ofNullable(values.get("--story"));
     }
 
-    /** Returns the only seed to run. */
+    /** Returns the scenario of a seed, for the kind of clusters that {@code --worlds} names. */
+Scenario draw(long seed) {
+    return switch (worlds()) {
+        case SHARDED -> Scenarios.draw(seed);
+        case "standalone" -> Scenarios.drawStandalone(seed);
+        case "external" -> Scenarios.drawExternal(seed);
+        default -> throw new IllegalArgumentException("--worlds is '" + worlds() + "', allowed are sharded, standalone and external");
+    };
+}
+
+String worlds() { return values.getOrDefault("--worlds", SHARDED); }
+
+/** Returns the only seed to run. */
     OptionalLong seed() {
         return number("--seed");
     }

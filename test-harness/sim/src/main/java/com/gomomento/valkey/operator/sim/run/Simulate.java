@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.run;
+import java.util.TreeSet;
 
 import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.scope.Scope;
@@ -39,7 +40,7 @@ public final class Simulate {
      * Runs what the arguments ask for.
      *
      * @param args {@code --seeds N [--from S]}, {@code --minutes M [--from S]}, {@code --seed S [--trace]},
-     *     {@code --story NAME}, {@code --probe}, {@code --small-scope} or {@code --hash S}
+     *     {@code --story NAME}, {@code --probe}, {@code --small-scope} or {@code --hash S}. With seeds, {@code --worlds} chooses the kind of clusters.
      */
     public static void main(String[] args) {
         Simulate simulate = new Simulate(System.out);
@@ -66,11 +67,11 @@ public final class Simulate {
         }
         if (arguments.hash().isPresent()) {
             long seed = arguments.hash().getAsLong();
-            out.println(Course.run(Scenarios.draw(seed), false).trace().hash());
+            out.println(Course.run(arguments.draw(seed), false).trace().hash());
             return true;
         }
         if (arguments.seed().isPresent()) {
-            return one(arguments.seed().getAsLong(), arguments.trace());
+            return one(arguments);
         }
         return many(arguments);
     }
@@ -134,8 +135,10 @@ public final class Simulate {
         return failed == 0;
     }
 
-    private boolean one(long seed, boolean trace) {
-        Scenario scenario = Scenarios.draw(seed);
+    private boolean one(Arguments arguments) {
+long seed = arguments.seed().getAsLong();
+boolean trace = arguments.trace();
+        Scenario scenario = arguments.draw(seed);
         Course.Result result = Course.run(scenario, trace);
         if (trace) {
             result.trace().lines().forEach(line -> out.println(line));
@@ -143,7 +146,7 @@ public final class Simulate {
         describe(scenario);
         result.violation().ifPresent(violation -> {
             out.println();
-            tell(seed, result, violation);
+            tell(arguments, result, violation);
             if (violation.getCause() != null) {
                 violation.getCause().printStackTrace(out);
             }
@@ -169,11 +172,11 @@ public final class Simulate {
         while (arguments.goesOn(next - arguments.from(), System.nanoTime() - started)) {
             for (Course.Result result : some(arguments, next, System.nanoTime() - started)) {
                 tally.add(result);
-                result.violation().ifPresent(violation -> tell(result.scenario().seed(), result, violation));
+                result.violation().ifPresent(violation -> tell(arguments, result, violation));
             }
             next += SEEDS_AT_ONCE;
         }
-        SortedSet<String> neverReached = tally.neverReached();
+        SortedSet<String> neverReached = arguments.worlds().equals(Arguments.SHARDED) ? tally.neverReached() : new TreeSet<>();
         double minutes = (System.nanoTime() - started) / 60e9;
         tally.print(out);
         neverReached.forEach(what -> out.println("never reached, though " + tally.seeds() + " worlds ran: " + what));
@@ -194,13 +197,14 @@ public final class Simulate {
         return LongStream.range(first, first + SEEDS_AT_ONCE)
                 .filter(seed -> arguments.goesOn(seed - arguments.from(), elapsedNanos))
                 .parallel()
-                .mapToObj(seed -> Course.run(Scenarios.draw(seed), false))
+                .mapToObj(seed -> Course.run(arguments.draw(seed), false))
                 .toList();
     }
 
-    private void tell(long seed, Course.Result result, Violation violation) {
+    private void tell(Arguments arguments, Course.Result result, Violation violation) {
+long seed = result.scenario().seed();
         out.println("seed " + seed + " failed at "
                 + new Trace.Line(result.endedMillis(), "", "").toString().strip() + ": " + violation.getMessage());
-        out.println("  replay: ./dev sim --seed " + seed + " --trace");
+        out.println("  replay: ./dev sim --seed " + seed + " --trace" + (arguments.worlds().equals(Arguments.SHARDED) ? "" : " --worlds " + arguments.worlds()));
     }
 }

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.scope;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -161,7 +162,7 @@ final class Steps {
                 }
                 step(write.key(), fault, after -> Cluster.write(after, write, false));
             }
-            case ResizePod resize -> throw new IllegalStateException("pods here don't tell their size: " + resize);
+            case ResizePod _, ClientAction _ -> throw new IllegalStateException("nothing here can cause " + action);
             case ValkeyAction command -> send(command, false, fault);
         }
     }
@@ -187,7 +188,7 @@ final class Steps {
                     Cluster.write(after, write, false);
                 });
             }
-            case ResizePod resize -> throw new IllegalStateException("pods here don't tell their size: " + resize);
+            case ResizePod _, ClientAction _ -> throw new IllegalStateException("nothing here can cause " + action);
             case ValkeyAction command -> send(command, true, false);
         }
     }

@@ -83,7 +83,10 @@ final class Replication {
         return offset;
     }
 
-    boolean up() {
+    /** Returns what stands for {@code master_replid}. */
+long history() { return history; }
+
+boolean up() {
         return state == State.UP;
     }
 
@@ -242,7 +245,7 @@ final class Replication {
         }
         Replication primary = other.get().replication();
         boolean ready = primary.state == State.NONE || primary.state == State.UP;
-        if (!ready) {
+        if (!ready || !mayLogIn(other.get())) {
             retryAt = now + RETRY_MILLIS;
             return;
         }
@@ -259,7 +262,12 @@ final class Replication {
         retryAt = now + TIMEOUT_MILLIS;
     }
 
-    private void beginCopy(long mine) {
+    /** A standalone replica looks for a dead primary until the operator says otherwise. Another cluster's server may get that address. */
+private boolean mayLogIn(Server primary) {
+    return server.standalone().isEmpty() || server.acl().list().replication().equals(primary.acl().list().replication());
+}
+
+private void beginCopy(long mine) {
         if (mine == attempt && source.isPresent() && network.reaches(server, source.get())) {
             state = State.SYNCING;
             if (network.now() - askedAt < source.get().copyDelayMillis()) {
@@ -296,7 +304,8 @@ final class Replication {
             disconnect();
             return;
         }
-        history = theirs.history;
+        server.standalone().ifPresent(own -> own.received(primary));
+history = theirs.history;
         olderHistory = NO_HISTORY;
         state = State.UP;
         heardAt = network.now();

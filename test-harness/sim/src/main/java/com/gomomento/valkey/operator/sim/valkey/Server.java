@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.valkey;
+import java.util.SortedMap;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -38,7 +39,8 @@ public final class Server extends ServerProcess {
     private final Memory memory;
     private final Reports reports;
 
-    private boolean stateDirty = true;
+    private Optional<Standalone> standalone = Optional.empty();
+private boolean stateDirty = true;
 
     Server(
             ValkeyNetwork network,
@@ -91,7 +93,28 @@ public final class Server extends ServerProcess {
         return serving.startedAt();
     }
 
-    // What an administrator reads
+    /** Returns what only a server with {@code cluster-enabled no} has. */
+public Optional<Standalone> standalone() { return standalone; }
+
+@Override
+public void configure(SortedMap<String, String> directives) {
+    super.configure(directives);
+    if ("no".equals(directives.get("cluster-enabled"))) {
+        standalone = Optional.of(new Standalone(network, this));
+    }
+}
+
+@Override
+public Reply configSet(SortedMap<String, String> changes) {
+    Reply reply = super.configSet(changes);
+    if (reply.done() && changes.containsKey(Configuration.HOSTNAME)) {
+        table.self.hostname = directives().getOrDefault(Configuration.HOSTNAME, "");
+        changed();
+    }
+    return reply;
+}
+
+// What an administrator reads
 
     /**
      * Returns the answers to {@code MYID}, {@code CLUSTER NODES}, {@code CLUSTER INFO}, {@code INFO} and
@@ -324,7 +347,8 @@ public final class Server extends ServerProcess {
         replication.beat();
         migrations.beat();
         election.beat();
-        if (stateDirty || !serving.ok()) {
+        standalone.ifPresent(Standalone::beat);
+if (stateDirty || !serving.ok()) {
             updateState();
         }
     }
@@ -338,8 +362,7 @@ public final class Server extends ServerProcess {
         if (stateDirty) {
             updateState();
         }
-        return serving.ok();
-    }
+        return standalone.isPresent() || serving.ok(); }
 
     /** The table has changed, and the server's own state may depend on it. */
     void changed() {
@@ -348,7 +371,7 @@ public final class Server extends ServerProcess {
     }
 
     boolean pausesWrites() {
-        return election.pausesWrites() || migrations.pausesWrites();
+        return election.pausesWrites() || migrations.pausesWrites() || standalone.filter(Standalone::pausesWrites).isPresent();
     }
 
     @Override

@@ -41,7 +41,8 @@ public final class ValkeyNetwork {
     private final Map<String, Set<String>> cuts = new HashMap<>();
     private Optional<Partition> partition = Optional.empty();
     private List<Server> running = List.of();
-    private boolean beating;
+    private Consumer<Server> exits = this::kill;
+private boolean beating;
     private int firstInRound;
     private long bytesPerKey = SMALL_KEY_BYTES;
 
@@ -117,7 +118,12 @@ public final class ValkeyNetwork {
         }
     }
 
-    /** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
+    /** Tells {@code kubelet} of each process that ends by itself. It has to {@link #kill} it. */
+public void onExit(Consumer<Server> kubelet) { exits = kubelet; }
+
+void exit(Server server) { exits.accept(server); }
+
+/** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
     public void dropReplicas(Server primary) {
         replicasOf(primary).forEach(replica -> replica.replication().disconnect());
     }

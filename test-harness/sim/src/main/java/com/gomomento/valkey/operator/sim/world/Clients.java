@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.world;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -68,7 +69,7 @@ final class Clients {
         versions++;
         Optional<Server> server = Optional.ofNullable(ipOfSlot.get(slot))
                 .flatMap(world.network()::at)
-                .or(() -> anybody(object.uid()));
+                .or(() -> object.cluster().spec().reach().isStandalone() ? throughService(object.uid()) : anybody(object.uid()));
         boolean asking = false;
         for (int i = 0; i < REDIRECTIONS && server.isPresent(); i++) {
             Reply reply = asking
@@ -110,7 +111,12 @@ final class Clients {
         }
     }
 
-    private Optional<Server> anybody(String clusterUid) {
+    /** A connection that is open stays where it is, whatever the Service says by then. */
+private Optional<Server> throughService(String clusterUid) {
+    return world.truth().clientObjects(clusterUid).slice(ServiceName.PRIMARY).flatMap(slice -> slice.pods().values().stream().findFirst()).flatMap(world.network()::at);
+}
+
+private Optional<Server> anybody(String clusterUid) {
         List<Roster.Instance> processes = world.roster().existing(clusterUid);
         return processes.isEmpty()
                 ? Optional.empty()

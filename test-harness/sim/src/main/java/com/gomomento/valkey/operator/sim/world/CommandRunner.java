@@ -96,7 +96,7 @@ final class CommandRunner {
                 .orElse(new ActionResult.Rejected(move.target().name() + " does not answer"));
     }
 
-    private static ActionResult setDirectives(Server server, ValkeyAction.SetDirectives set) {
+    static ActionResult setDirectives(Server server, ValkeyAction.SetDirectives set) {
         ActionResult result = result(server.configSet(set.changes()));
         return result instanceof ActionResult.Applied
                 ? new ActionResult.Told(server.report(set.changes().keySet()).directives())

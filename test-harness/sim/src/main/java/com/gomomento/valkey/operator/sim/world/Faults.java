@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.world;
+import com.gomomento.valkey.operator.sim.valkey.Standalone;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -98,8 +99,7 @@ final class Faults {
                     WISH_SHARDS,
                     WISH_TEMPLATE,
                     WISH_MEMORY,
-                    WISH_POISON,
-                    WISH_DIRECTIVE -> users.change(happening.kind(), dice);
+                    WISH_POISON, WISH_OUTSIDE, WISH_DIRECTIVE -> users.change(happening.kind(), dice);
         }
     }
 
@@ -237,7 +237,11 @@ final class Faults {
             return;
         }
         Roster.Instance replica = dice.pick(replicas);
-        List<Roster.Instance> others = processes.stream()
+        if (replica.server().standalone().isPresent()) {
+    byHand(dice.pick(processes), dice);
+    return;
+}
+List<Roster.Instance> others = processes.stream()
                 .filter(process -> !process.shard().equals(replica.shard()) && owns(process))
                 .toList();
         if (others.isEmpty() || dice.chance(400)) {
@@ -255,7 +259,23 @@ final class Faults {
         });
     }
 
-    private void falseAlarm(Dice dice) {
+    /** Somebody promotes a standalone replica, makes a server follow an address at which nothing listens, or erases the note of the primary. */
+private void byHand(Roster.Instance process, Dice dice) {
+    Standalone server = process.server().standalone().orElseThrow();
+    world.invariants().touched(process);
+    if (dice.chance(400)) {
+        tell("somebody has " + process + " follow nobody's address");
+        server.replicaOf("192.0.2.1");
+    } else if (owns(process)) {
+        tell("somebody erases the note of " + process);
+        server.note("");
+    } else {
+        tell("somebody promotes " + process);
+        server.lead();
+    }
+}
+
+private void falseAlarm(Dice dice) {
         List<Server> primaries = world.network().running().stream()
                 .filter(server -> !server.serves().isEmpty())
                 .toList();

@@ -104,10 +104,10 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** A Node is deleted while its servers run on. The garbage collector calls its pods Failed, and then deletes them. */
         DELETE_NODE,
         /**
-         * The pods of a Kubernetes node can't reach the others for a while. Each operator is on either side, and all kubelets go on
-         * reporting.
-         */
-        PARTITION
+         * The pods of a Kubernetes node can't reach the others for a while. Each operator is on either side, and all kubelets go on reporting. */
+PARTITION,
+/** The user opens a cluster to clients outside of Kubernetes, or closes it again. */
+WISH_OUTSIDE
     }
 
     @Override

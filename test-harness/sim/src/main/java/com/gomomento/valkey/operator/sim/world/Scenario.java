@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.world;
+import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import java.util.List;
@@ -39,8 +40,12 @@ public record Scenario(
      * @param version version of its servers
      * @param shards {@code spec.shards}
      * @param replicas {@code spec.replicasPerShard}
+     * @param reach its mode, and its Services
      */
-    public record ClusterPlan(ClusterKey key, String version, int shards, int replicas) {}
+    public record ClusterPlan(ClusterKey key, String version, int shards, int replicas, Reach reach) {
+/** Creates the plan of a sharded cluster that only pods reach. */
+public ClusterPlan(ClusterKey key, String version, int shards, int replicas) { this(key, version, shards, replicas, Reach.DEFAULT); }
+}
 
     /** Creates a scenario without a probe, and with servers that are nearly empty. */
     public Scenario(

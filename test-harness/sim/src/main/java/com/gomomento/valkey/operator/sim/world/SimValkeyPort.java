@@ -1,4 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
+import java.util.function.BiFunction;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -47,6 +49,7 @@ final class SimValkeyPort implements ValkeyPort {
     private final CommandRunner elections;
     private final SimFailoverPort failovers;
     private final SimUsersPort users;
+private final SimStandalonePort standalone;
 
     SimValkeyPort(
             ValkeyNetwork network,
@@ -65,6 +68,7 @@ final class SimValkeyPort implements ValkeyPort {
         this.commands = new CommandRunner(network, listener, this::exchange, Server.Failover.TAKEOVER);
         this.elections = new CommandRunner(network, listener, this::exchange, Server.Failover.FORCE);
         this.users = new SimUsersPort(this, listener);
+this.standalone = new SimStandalonePort(this, network, listener);
         this.failovers = new SimFailoverPort(this, network, timeline, life, weather);
     }
 
@@ -78,7 +82,10 @@ final class SimValkeyPort implements ValkeyPort {
         return Optional.of(users);
     }
 
-    ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
+    @Override
+public Optional<StandalonePort> standalone() { return Optional.of(standalone); }
+
+ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
         return run(new TreeMap<>(Map.of(replica.name(), replica)), takeover, elections);
     }
 
@@ -92,9 +99,11 @@ final class SimValkeyPort implements ValkeyPort {
     }
 
     @Override
-    public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
-        pass(weather.latencyMillis(dice));
-        SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
+public SortedMap<NodeName, NodeReport> observe(List<Target> targets) { return observe(targets, (_, report) -> report); }
+
+/** Asks the targets. {@code read} is called at the moment at which each answers. */
+<R> SortedMap<NodeName, R> observe(List<Target> targets, BiFunction<Target, NodeReport, R> read) {
+pass(weather.latencyMillis(dice)); SortedMap<NodeName, R> reports = new TreeMap<>();
         boolean silence = false;
         for (Target target : targets) {
             if (dice.chance(20)) {
@@ -103,7 +112,7 @@ final class SimValkeyPort implements ValkeyPort {
             }
             NodeReport report = look(target, target.ip(), target.directives());
             silence |= waitedFor(report);
-            reports.put(target.name(), report);
+            reports.put(target.name(), read.apply(target, report));
         }
         pass(silence ? QUESTION_PATIENCE.toMillis() : weather.latencyMillis(dice));
         return reports;

@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.model.External;
 
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -72,7 +75,7 @@ final class Users {
                                 spec.config(), spec.shards(), replicas, spec.podAnnotations(), spec.paused()));
             }
             case WISH_SHARDS -> {
-                int shards = Math.max(shards(dice), leastShards(plan, cluster));
+                int shards = plan.reach().isStandalone() ? 1 : Math.max(shards(dice), leastShards(plan, cluster));
                 changeSpec(
                         cluster,
                         shards + " shards",
@@ -95,6 +98,13 @@ final class Users {
                 }
             }
             case WISH_USERS -> changeUsers(plan, dice);
+case WISH_OUTSIDE -> {
+    world.trace().tell("user", "opens or closes " + plan.key().name());
+    world.api().change(cluster.key(), cluster.uid(), content -> {
+        Content.Cluster now = (Content.Cluster) content;
+        return now.withSpec(now.spec().with(toggled(now.spec().reach())));
+    });
+}
             case WISH_MEMORY -> {
                 int steps = dice.below(4);
                 servers(plan, "resizes", inputs -> inputs.withMemory(steps));
@@ -103,7 +113,16 @@ final class Users {
         }
     }
 
-    private void changeUsers(ClusterPlan plan, Dice dice) {
+    /** Opens a cluster to clients outside of Kubernetes if it is closed, and closes it if it is open. */
+static Reach toggled(Reach reach) {
+    ServiceOptions balanced = new ServiceOptions(ServiceOptions.Type.LOAD_BALANCER, new TreeMap<>(), List.of());
+    if (reach.isStandalone()) {
+        return reach.service().isExposed() ? Reach.STANDALONE : new Reach(reach.mode(), balanced, Optional.empty());
+    }
+    return reach.external().isPresent() ? Reach.DEFAULT : new Reach(reach.mode(), reach.service(), Optional.of(new External("example.com", External.DEFAULT_FIRST_PORT, true, balanced)));
+}
+
+private void changeUsers(ClusterPlan plan, Dice dice) {
         List<UserDeclaration> good = UserFaults.draw(dice, dice.pick(List.of("get", "set")));
         List<UserDeclaration> first = dice.chance(300) ? UserFaults.draw(dice, Acl.TYPO) : good;
         users.put(plan.version(), first);
@@ -190,7 +209,7 @@ final class Users {
         world.trace().tell("user", "wishes for " + cluster.key().name() + ": " + what);
         world.api().change(cluster.key(), cluster.uid(), content -> {
             Content.Cluster now = (Content.Cluster) content;
-            return now.withSpec(how.apply(now.spec()));
+            return now.withSpec(how.apply(now.spec()).with(now.spec().reach()));
         });
     }
 

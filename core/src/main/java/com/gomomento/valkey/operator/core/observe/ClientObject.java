@@ -1,0 +1,86 @@
+package com.gomomento.valkey.operator.core.observe;
+import java.util.TreeMap;
+import com.gomomento.valkey.operator.core.model.Term;
+import java.util.SortedMap;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import java.util.Optional;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import java.util.Map;
+import com.gomomento.valkey.operator.core.model.Check;
+
+/** An object by which clients find a cluster, with the fields that the operator decides. */
+public sealed interface ClientObject {
+    /** Returns its kind in Kubernetes. */
+    String kind();
+
+    /** Returns what follows the cluster's name and a dash in its name. */
+    String suffix();
+
+    /** Returns a text that tells it from the cluster's other objects, such as {@code Service primary}. */
+    default String key() { return kind() + " " + suffix(); }
+
+    /**
+     * A Service without a selector.
+     *
+     * @param name which one
+     * @param options what the user decides
+     * @param ports by their names
+     * @param announced the domain below which the servers are to name themselves to clients; empty for their names inside Kubernetes
+     */
+    record Service(ServiceName name, ServiceOptions options, SortedMap<String, Integer> ports, String announced) implements ClientObject {
+        /** The name of the port to which clients connect first. */
+        public static final String CLIENT_PORT = "client";
+
+        /** Copies the map. */
+        public Service { ports = Check.sortedCopy(ports); }
+
+        @Override
+        public String kind() { return "Service"; }
+
+        @Override
+        public String suffix() { return name.suffix(); }
+    }
+
+    /**
+     * The pods to which one port of a Service leads.
+     *
+     * @param service which Service
+     * @param port the name of its port
+     * @param pods the address of each pod
+     * @param term of the last primary that it has named. It stays when that pod is taken out.
+     */
+    record EndpointSlice(ServiceName service, String port, SortedMap<NodeName, String> pods, Optional<Term> term) implements ClientObject {
+        /** Copies the map. */
+        public EndpointSlice { pods = Check.sortedCopy(pods); }
+
+        /** Returns the EndpointSlice that leads to this primary. */
+        public static EndpointSlice ofPrimary(NodeName pod, String ip, Term term) {
+            return new EndpointSlice(ServiceName.PRIMARY, Service.CLIENT_PORT, new TreeMap<>(Map.of(pod, ip)), Optional.of(term));
+        }
+
+        /** Returns a copy that leads nowhere. */
+        public EndpointSlice emptied() { return new EndpointSlice(service, port, new TreeMap<>(), term); }
+
+        @Override
+        public String kind() { return "EndpointSlice"; }
+
+        @Override
+        public String suffix() { return service.suffix() + (port.equals(Service.CLIENT_PORT) ? "" : "-" + port); }
+    }
+
+    /** The ConfigMap that tells applications how to connect. */
+    record Connection(SortedMap<String, String> data) implements ClientObject {
+        /** What follows the cluster's name and a dash. */
+        public static final String SUFFIX = "connection";
+
+        /** Copies the map. */
+        public Connection { data = Check.sortedCopy(data); }
+
+        @Override
+        public String kind() { return "ConfigMap"; }
+
+        @Override
+        public String suffix() { return SUFFIX; }
+    }
+}

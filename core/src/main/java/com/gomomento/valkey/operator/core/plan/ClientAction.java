@@ -1,0 +1,31 @@
+package com.gomomento.valkey.operator.core.plan;
+import java.util.Optional;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+
+/** A write to an object by which clients find the cluster. */
+public sealed interface ClientAction extends Action {
+    /** Returns the object that is written. */
+    ClientObject object();
+
+    /**
+     * Create an object, or change it if nobody has since it was seen. So an operator with old news never leads clients back to an
+     * earlier primary. If the object is not as it was seen, the result is {@code AlreadyDone}, and the next observation shows it.
+     *
+     * @param object what it is to be
+     * @param version {@code metadata.resourceVersion} as it was seen; empty if it did not exist
+     */
+    record Write(ClientObject object, Optional<String> version) implements ClientAction {
+        /** Writes an object over the one with its name among these. */
+        public Write(ClientObject object, ClientObjects seen) { this(object, seen.like(object).map(ClientObjects.Seen::version)); }
+
+        @Override
+        public String key() { return "write the " + object.suffix() + " " + object.kind(); }
+    }
+
+    /** Delete an object, if it still has this UID. */
+    record Delete(ClientObject object, String uid) implements ClientAction {
+        @Override
+        public String key() { return "delete the " + object.suffix() + " " + object.kind(); }
+    }
+}

@@ -1,0 +1,103 @@
+package com.gomomento.valkey.operator.core.plan.clients;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import java.util.TreeMap;
+import java.util.SortedMap;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import java.util.Optional;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import java.util.Map;
+import java.util.function.Function;
+import java.time.Duration;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
+
+/**
+ * Gap: a server tells clients another name or port than the external Service notes for it.
+ *
+ * <p>Action: set the directives at run time. A pod's address does not work with its outside port. So all servers send clients to names
+ * before any announces such a port, and they go back to addresses only after all have heard that those ports are gone.
+ *
+ * <p>Evidence: what each server reports, and an EndpointSlice that leads the port to its pod.
+ *
+ * <p>Guard: the node id.
+ *
+ * <p>Invariants: S25.
+ */
+public final class AnnounceRule implements Rule {
+    private static final String BY_NAME = "hostname";
+    private static final Duration GOSSIP_POLL = Duration.ofMillis(200);
+
+    @Override
+    public void apply(Situation situation, Draft draft) {
+        Optional<ClientObject.Service> service = Wishes.seen(situation).service(ServiceName.EXTERNAL);
+        if (service.isEmpty()) {
+            return;
+        }
+        Function<Member, Map<String, String>> wanted = service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
+        for (Member member : situation.live()) {
+            SortedMap<String, String> changes = changes(member, wanted.apply(member));
+            if (!changes.isEmpty()) {
+                draft.progress(Draft.Rank.ASIDE, "changing the address that pod " + member.name() + " tells clients");
+                draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), changes));
+            }
+        }
+        if (service.get().announced().isEmpty() && !isWithdrawn(situation) && !situation.isStuck()) {
+            draft.wakeWithin(GOSSIP_POLL);
+        }
+    }
+
+    /** True if every server sends clients to where it would without an external Service. */
+    static boolean isWithdrawn(Situation situation) {
+        Function<Member, Map<String, String>> inside = inside(situation);
+        return !isOutsideNameKnown(situation) && situation.members().values().stream()
+                .allMatch(member -> member.live() ? changes(member, inside.apply(member)).isEmpty() : !member.silent());
+    }
+
+    private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
+        Map<NodeName, Integer> ports = new PodPorts(situation).inForce(service);
+        boolean allUseNames = situation.live().stream()
+                .filter(member -> member.ownsSlots() || member.follows().isPresent())
+                .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
+        return member -> Optional.ofNullable(ports.get(member.name()))
+                .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))
+                .map(port -> Map.of(Announcement.TYPE, BY_NAME, Announcement.HOSTNAME, member.name() + "." + service.announced(), portDirective(situation), port.toString()))
+                .orElse(Map.of(Announcement.TYPE, BY_NAME));
+    }
+
+    private static Function<Member, Map<String, String>> inside(Situation situation) {
+        boolean byName = situation.spec().endpoint().tls().isPresent();
+        boolean keepsType = byName || isOutsideNameKnown(situation);
+        return member -> {
+            Map<String, String> wanted = new TreeMap<>(Map.of(Announcement.HOSTNAME, member.name() + "." + situation.spec().endpointHost(), portDirective(situation), "0"));
+            if (!keepsType) {
+                wanted.put(Announcement.TYPE, "ip");
+            }
+            return wanted;
+        };
+    }
+
+    private static boolean isOutsideNameKnown(Situation situation) {
+        return situation.connected().stream()
+                .flatMap(view -> view.beliefs().all().stream())
+                .filter(line -> situation.standingById().containsKey(line.id()))
+                .flatMap(line -> line.hostname().stream())
+                .anyMatch(name -> !name.endsWith("." + situation.spec().endpointHost()));
+    }
+
+    private static String portDirective(Situation situation) {
+        return situation.spec().endpoint().tls().isPresent() ? Announcement.TLS_PORT : Announcement.PORT;
+    }
+
+    private static SortedMap<String, String> told(Member member) { return member.answer().orElseThrow().directives(); }
+
+    /** A server that does not report a directive does not know it. */
+    private static SortedMap<String, String> changes(Member member, Map<String, String> wanted) {
+        SortedMap<String, String> changes = new TreeMap<>(wanted);
+        changes.entrySet().removeIf(change -> change.getValue().equals(told(member).getOrDefault(change.getKey(), change.getValue())));
+        return changes;
+    }
+}

@@ -1,0 +1,91 @@
+package com.gomomento.valkey.operator.core.plan.clients;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.SortedMap;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Set;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import java.util.Optional;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import java.util.Map;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.HashSet;
+import java.util.HashMap;
+import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+
+/** The ports of the external Service that lead to one pod each. Its EndpointSlices are the only record of which pod has which. */
+final class PodPorts {
+    private static final String PREFIX = "pod-";
+
+    /** The ports in use by their numbers, from 1. A pod keeps its port for as long as it runs. */
+    private final SortedMap<Integer, NodeName> holders = new TreeMap<>();
+
+    private final Situation situation;
+
+    PodPorts(Situation situation) {
+        this.situation = situation;
+        SortedMap<Integer, ClientObject.EndpointSlice> slices = new TreeMap<>();
+        slices().forEach(slice -> slices.put(number(slice.port()), slice));
+        Set<NodeName> placed = new HashSet<>();
+        // Two operators may have given one pod two ports. It keeps the first.
+        slices.forEach((number, slice) -> slice.pods().entrySet().stream()
+                .filter(pod -> mayRun(pod.getKey(), pod.getValue()))
+                .findFirst()
+                .filter(pod -> placed.add(pod.getKey()))
+                .ifPresent(pod -> holders.put(number, pod.getKey())));
+        int free = 1;
+        for (Member member : situation.members().values()) {
+            if (!member.lost() && member.pod().filter(PodView::reachable).isPresent() && placed.add(member.name())) {
+                while (holders.containsKey(free)) {
+                    free++;
+                }
+                holders.put(free, member.name());
+            }
+        }
+    }
+
+    /** A primary whose pod is being deleted still serves, and so may a pod that only another operator has heard of. */
+    private boolean mayRun(NodeName name, String ip) {
+        Member member = situation.members().get(name);
+        return member == null
+                ? situation.views().stream().flatMap(view -> view.beliefs().all().stream())
+                        .anyMatch(line -> line.ip().equals(Optional.of(ip)) && line.hostname().orElse("").startsWith(name + ".") && line.linkUp())
+                : !member.lost() || situation.missing().mayHoldUnseen(member);
+    }
+
+    private Stream<ClientObject.EndpointSlice> slices() {
+        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream().filter(slice -> slice.port().matches(PREFIX + "[1-9]\\d{0,4}"));
+    }
+
+    private static int number(String port) { return Integer.parseInt(port.substring(PREFIX.length())); }
+
+    /** Returns all ports of the Service. A smaller cluster keeps those that pods still have. */
+    SortedMap<String, Integer> all(int firstPort) {
+        int count = Math.max(External.PORTS_PER_MEMBER * situation.spec().members(), holders.isEmpty() ? 0 : holders.lastKey());
+        SortedMap<String, Integer> ports = new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, firstPort));
+        IntStream.rangeClosed(1, count).forEach(number -> ports.put(PREFIX + number, firstPort + number));
+        return ports;
+    }
+
+    /** Returns the EndpointSlices as they should be, apart from those of pods that this operator has not heard of. */
+    List<ClientObject.EndpointSlice> wanted() {
+        Stream<ClientObject.EndpointSlice> freed = slices().filter(slice -> !holders.containsKey(number(slice.port()))).map(ClientObject.EndpointSlice::emptied);
+        Stream<ClientObject.EndpointSlice> held = holders.entrySet().stream()
+                .map(holder -> Wishes.slice(ServiceName.EXTERNAL, PREFIX + holder.getKey(), Stream.ofNullable(situation.members().get(holder.getValue()))))
+                .filter(slice -> !slice.pods().isEmpty());
+        return Stream.concat(freed, held).toList();
+    }
+
+    /** Returns the port of each pod to which the Service leads already. */
+    Map<NodeName, Integer> inForce(ClientObject.Service service) {
+        Map<NodeName, Integer> ports = new HashMap<>();
+        slices().forEach(slice -> Optional.ofNullable(holders.get(number(slice.port())))
+                .filter(slice.pods()::containsKey)
+                .ifPresent(pod -> Optional.ofNullable(service.ports().get(slice.port())).ifPresent(port -> ports.put(pod, port))));
+        return ports;
+    }
+}

@@ -1,0 +1,2 @@
+/** Rules about how clients find the cluster: Services, their EndpointSlices, and the ConfigMap for applications. */
+package com.gomomento.valkey.operator.core.plan.clients;

@@ -1,0 +1,53 @@
+package com.gomomento.valkey.operator.core.reconcile.standalone;
+import com.gomomento.valkey.operator.core.model.Term;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import java.util.List;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+
+/** Leads clients to a server as soon as it has been promoted. They would lose time if that waited for the next plan. */
+final class PrimaryRoute {
+    /** A write finds the EndpointSlice changed at most once, unless another operator is at work too. */
+    private static final int ATTEMPTS = 2;
+
+    private final KubernetesPort kubernetes;
+    private final Journal journal;
+    private final ClusterDeclaration cluster;
+
+    PrimaryRoute(KubernetesPort kubernetes, Journal journal, ClusterDeclaration cluster) {
+        this.kubernetes = kubernetes;
+        this.journal = journal;
+        this.cluster = cluster;
+    }
+
+    /** Writes the EndpointSlice unless it names this term or a later one. Returns what is known of it afterwards. */
+    ClientObjects leadTo(ClientObject.EndpointSlice primary, ClientObjects known) {
+        ClientObjects objects = known;
+        long term = primary.term().orElseThrow().number();
+        for (int attempt = 0; attempt < ATTEMPTS && routedTerm(objects) < term; attempt++) {
+            ClientAction write = new ClientAction.Write(primary, objects);
+            ActionResult result = kubernetes.writeForClients(cluster, List.of(write)).getFirst();
+            if (kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now && now.declaration().uid().equals(cluster.uid())) {
+                objects = now.view().clientObjects();
+            }
+            if (result instanceof ActionResult.Applied) {
+                ActionJournal.entry(cluster.key(), write).ifPresent(journal::record);
+            }
+            if (!(result instanceof ActionResult.AlreadyDone)) {
+                // After a failure, the next plan tries again and tells users why.
+                break;
+            }
+        }
+        return objects;
+    }
+
+    private static long routedTerm(ClientObjects objects) {
+        return objects.slice(ServiceName.PRIMARY).flatMap(ClientObject.EndpointSlice::term).map(Term::number).orElse(0L);
+    }
+}

@@ -1,0 +1,2 @@
+/** Decides which standalone server has the newest data, and shows the servers to the planner as one shard. No API. */
+package com.gomomento.valkey.operator.core.standalone;

@@ -7,17 +7,17 @@ import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import java.io.File;
 import java.time.Duration;
-import java.time.Instant;
 
 /** Writes with Lettuce; README.md in this folder has the arguments. */
 final class LettuceWriter {
+    private static final int WRITES = 100_000;
     private static final Duration SHORT = Duration.ofMillis(250);
 
     private LettuceWriter() {}
 
     static void main(String[] args) throws InterruptedException {
         boolean tuned = args[1].equals("tuned");
-        RedisURI.Builder address = RedisURI.Builder.redis(args[2]);
+        RedisURI.Builder address = RedisURI.Builder.redis(args[2], Integer.parseInt(args[3]));
         ClusterClientOptions.Builder options = ClusterClientOptions.builder();
         if (System.getenv("VALKEY_USER") != null) {
             address.withAuthentication(System.getenv("VALKEY_USER"), System.getenv("VALKEY_PASSWORD"));
@@ -42,10 +42,11 @@ final class LettuceWriter {
             if (tuned) {
                 connection.setTimeout(SHORT);
             }
-            for (Instant end = Instant.now().plusSeconds(120); Instant.now().isBefore(end); Thread.sleep(10)) {
+            for (int number = 0; number < WRITES; number++, Thread.sleep(10)) {
+                String key = args[4].replace("#", Integer.toString(number));
                 try {
-                    connection.sync().set("app:{b}", "x");
-                    System.out.println("ok");
+                    connection.sync().set(key, "x");
+                    System.out.println("ok " + key);
                 } catch (RedisException e) {
                     System.out.println("error " + e);
                 }

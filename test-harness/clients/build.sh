@@ -5,6 +5,7 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
 . "$ROOT/test-harness/local/lib/all.sh"
 
+ensure_packages dnsmasq dnsmasq-base
 cd "$ROOT/test-harness/clients"
 folder=$CACHE/clients
 sources=$(cat ./*.* | sha256sum)

@@ -8,14 +8,18 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
 )
 
+const writes = 100_000
+
 func main() {
 	options := &redis.ClusterOptions{
-		Addrs:    []string{os.Args[3] + ":6379"},
+		Addrs:    []string{os.Args[3] + ":" + os.Args[4]},
 		Username: os.Getenv("VALKEY_USER"),
 		Password: os.Getenv("VALKEY_PASSWORD"),
 	}
@@ -34,10 +38,12 @@ func main() {
 		options.ReadTimeout = 250 * time.Millisecond
 	}
 	client := redis.NewClusterClient(options)
-	for end := time.Now().Add(2 * time.Minute); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
-		err := client.Set(context.Background(), "app:{b}", "x", 0).Err()
+	for number := range writes {
+		time.Sleep(10 * time.Millisecond)
+		key := strings.ReplaceAll(os.Args[5], "#", strconv.Itoa(number))
+		err := client.Set(context.Background(), key, "x", 0).Err()
 		if err == nil {
-			fmt.Println("ok")
+			fmt.Println("ok", key)
 			continue
 		}
 		fmt.Println("error", err)

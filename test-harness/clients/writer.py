@@ -3,9 +3,9 @@ import asyncio
 import os
 import pathlib
 import sys
-import time
 
-LIBRARY, SETTINGS, HOST = sys.argv[1:]
+LIBRARY, SETTINGS, HOST, PORT, KEY = sys.argv[1:]
+WRITES = 100_000
 TUNED = SETTINGS == "tuned"
 USER, PASSWORD, CA = (os.environ.get(name) for name in ("VALKEY_USER", "VALKEY_PASSWORD", "VALKEY_CA"))
 
@@ -16,7 +16,7 @@ async def valkey_py():
     options = {"socket_timeout": 0.25, "socket_connect_timeout": 0.25} if TUNED else {}
     if CA:
         options.update(ssl=True, ssl_ca_certs=CA, ssl_check_hostname=True)
-    client = valkey.ValkeyCluster(HOST, 6379, username=USER, password=PASSWORD, **options)
+    client = valkey.ValkeyCluster(HOST, int(PORT), username=USER, password=PASSWORD, **options)
 
     async def write(key, value):
         client.set(key, value)
@@ -29,7 +29,7 @@ async def glide():
 
     glide.Logger.init(glide.LogLevel.OFF)
     client = await glide.GlideClusterClient.create(glide.GlideClusterClientConfiguration(
-        [glide.NodeAddress(HOST, 6379)],
+        [glide.NodeAddress(HOST, int(PORT))],
         use_tls=bool(CA),
         credentials=glide.ServerCredentials(PASSWORD, USER) if USER else None,
         request_timeout=100 if TUNED else None,
@@ -42,12 +42,12 @@ async def glide():
 
 async def main():
     write = await {"valkey-py": valkey_py, "glide": glide}[LIBRARY]()
-    end = time.monotonic() + 120
-    while time.monotonic() < end:
+    for number in range(WRITES):
+        key = KEY.replace("#", str(number))
         try:
-            await write("app:{b}", "x")
-            print("ok", flush=True)
-        except Exception as error:  # Each library has its own kinds.
+            await write(key, "x")
+            print("ok", key, flush=True)
+        except Exception as error:  # noqa: BLE001 Each library has its own kinds.
             print("error", repr(error), flush=True)
         await asyncio.sleep(0.01)
 

@@ -1,4 +1,4 @@
-"""Users with the shipped roles, and certificates from cert-manager, for the cluster of load.py."""
+"""Users with the shipped roles, and certificates from OpenSSL or cert-manager, for the cluster of load.py."""
 import base64
 import contextlib
 import hashlib
@@ -23,6 +23,22 @@ def user(name, password, *roles):
 
 def apply_roles():
     kubectl("apply", "-f", f"{REPOSITORY}/deploy/samples/role.yaml")
+
+
+@contextlib.contextmanager
+def own_certificate(*names):
+    """Fills the Secret with a certificate for the cluster and for more DNS names. Gives the path of the CA's certificate."""
+    new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 365"
+    alternatives = ",".join(f"DNS:{name}" for name in (HOST, f"*.{HOST}", *names))
+    root = "-subj /CN=root -keyout ca.key -out ca.crt -addext keyUsage=critical,keyCertSign"
+    leaf = ("-subj /CN=bench -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE "
+            f"-addext extendedKeyUsage=serverAuth,clientAuth -addext subjectAltName={alternatives}")
+    with tempfile.TemporaryDirectory() as folder:
+        for arguments in (root, leaf):
+            subprocess.run(f"{new} {arguments}".split(), cwd=folder, check=True, capture_output=True)
+        kubectl("-n", NAMESPACE, "create", "secret", "generic", TLS["secretRef"],
+                *(f"--from-file={folder}/{file}" for file in ("ca.crt", "tls.crt", "tls.key")))
+        yield f"{folder}/ca.crt"
 
 
 def in_secret(key):

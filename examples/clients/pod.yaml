@@ -1,0 +1,28 @@
+# A pod that connects to the sample cluster. docs/user/CLIENTS.md explains it.
+apiVersion: v1
+kind: Pod
+metadata:
+  name: app
+  namespace: default
+spec:
+  restartPolicy: Never
+  containers:
+    - name: app
+      image: valkey/valkey:9.1.0    # Replace the image and the command with your own.
+      command: [valkey-cli, -c, -u, $(VALKEY_URL), set, "app:greeting", hello]
+      envFrom:
+        - configMapRef: {name: sample-connection}
+      env:
+        - name: VALKEY_CA           # This file exists only if the cluster has TLS.
+          value: /etc/valkey/ca.crt
+        - name: VALKEY_USER         # If the cluster has users, create the Secret app-login.
+          valueFrom:
+            secretKeyRef: {name: app-login, key: username, optional: true}
+        - name: VALKEY_PASSWORD
+          valueFrom:
+            secretKeyRef: {name: app-login, key: password, optional: true}
+      volumeMounts:
+        - {name: valkey, mountPath: /etc/valkey, readOnly: true}
+  volumes:
+    - name: valkey
+      configMap: {name: sample-connection}

@@ -27,6 +27,13 @@ def built(folder):
     return subprocess.run([script], check=True, text=True, stdout=subprocess.PIPE).stdout.splitlines()[-1]
 
 
+def tool(name):
+    """The command of a program of the server's image, with the libraries that came with it."""
+    root = os.environ["VALKEY_9_1_ROOT"]
+    libraries = f"{root}/usr/lib/x86_64-linux-gnu"
+    return [f"{libraries}/ld-linux-x86-64.so.2", "--library-path", libraries, "--argv0", name, f"{root}/usr/bin/{name}"]
+
+
 def until(what, holds):
     """Waits for up to a minute, and returns the seconds that it took."""
     begin = time.monotonic()

@@ -1,0 +1,54 @@
+"""A standalone cluster to measure, and what can happen to its primary."""
+import contextlib
+import signal
+import time
+
+from ground import Connection, kubectl, until
+from load import NAMESPACE, Cluster, send
+
+SERVICE = "bench-primary"
+
+
+def info(ip, section):
+    """The fields of INFO, or none while the server does not answer."""
+    with contextlib.suppress(OSError, ValueError):
+        lines = Connection(ip, timeout=0.2).call("INFO", section).decode().splitlines()
+        return dict(line.split(":", 1) for line in lines if ":" in line)
+    return {}
+
+
+def has_replica(ip):
+    return "state=online" in info(ip, "replication").get("slave0", "")
+
+
+class Standalone(Cluster):
+    """The cluster `bench` with one replica. Each event returns when the cluster is healthy again."""
+
+    def __init__(self):
+        super().__init__(1, 1, mode="Standalone")
+        self.ip = kubectl("-n", NAMESPACE, "get", "service", SERVICE, "-o", "jsonpath={.spec.clusterIP}")
+        until("a primary with a replica behind the Service", lambda: has_replica(self.ip))
+
+    def kill(self):
+        with self.replacing(self.pods(primary=True)) as pods:
+            send(pods, signal.SIGKILL)
+
+    def delete(self):
+        with self.replacing(self.pods(primary=True)) as (pod,):
+            kubectl("-n", NAMESPACE, "delete", "pod", "--wait=false", pod["metadata"]["name"])
+
+    def roll(self):
+        with self.replacing(self.pods()):
+            kubectl("-n", NAMESPACE, "annotate", "--overwrite", "valkeycluster", "bench",
+                    f"valkey.gomomento.com/restart-at={time.strftime('%FT%TZ', time.gmtime())}")
+
+    @contextlib.contextmanager
+    def replacing(self, pods):
+        old, primary = {pod["metadata"]["uid"] for pod in pods}, Connection(self.ip, timeout=120)
+        yield pods
+        # kubectl takes much of a core, so it must not run during the failover. This connection ends with the old primary.
+        with contextlib.suppress(ConnectionError):
+            primary.socket.recv(1)
+        until("a primary with a replica behind the Service", lambda: has_replica(self.ip))
+        until("the end of the old pods", lambda: old.isdisjoint(pod["metadata"]["uid"] for pod in self.pods()))
+        self.healthy()

@@ -60,7 +60,6 @@ public final class AnnounceRule implements Rule {
     private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
         Map<NodeName, Integer> ports = new PodPorts(situation).inForce(service);
         boolean allUseNames = situation.live().stream()
-                .filter(member -> member.ownsSlots() || member.follows().isPresent())
                 .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
         return member -> Optional.ofNullable(ports.get(member.name()))
                 .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))

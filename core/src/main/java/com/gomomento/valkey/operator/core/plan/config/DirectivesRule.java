@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.config;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -144,7 +145,8 @@ public final class DirectivesRule implements Rule {
         Set<String> users = member.pod().map(config::notedNames).orElse(Set.of());
         member.answer()
                 .ifPresent(answer -> answer.directives().forEach((name, value) -> {
-                    if (!ServerConfig.isOfCopies(name) || users.contains(name)) {
+                    boolean own = ServerConfig.isOfCopies(name) || Announcement.DIRECTIVES.contains(name);
+if (!own || users.contains(name)) {
                         words.put(name, value);
                     }
                 }));

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 
@@ -51,11 +52,15 @@ public final class Targets {
 
     /** Returns the servers to ask, for a caller that has no ledger. */
     public static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
-        return of(cluster, trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now); }
+        return of(cluster, trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
+}
 
     public static SortedMap<NodeName, ValkeyPort.Target> of(
             KubernetesPort.Present cluster, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
-KubernetesView view = cluster.view();
+return of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now);
+}
+
+static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesView view, ClusterMode mode, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
         SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
         // Most pods note the same directives, so each text is read once.
         Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
@@ -75,7 +80,7 @@ KubernetesView view = cluster.view();
                                     directives.computeIfAbsent(
                                             Optional.ofNullable(
                                                     pod.annotations().get(Markers.DIRECTIVES)),
-                                            _ -> directives(pod, spec, view)), tls, mustBe(pod, view), cluster.declaration().reach().mode()));
+                                            _ -> directives(pod, spec, view)), tls, mustBe(pod, view), mode));
                 }
             }
         }

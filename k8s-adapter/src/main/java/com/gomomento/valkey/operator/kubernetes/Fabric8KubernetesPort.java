@@ -1,9 +1,4 @@
 package com.gomomento.valkey.operator.kubernetes;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
-import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.declare.Catalog;
@@ -12,6 +7,7 @@ import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
@@ -20,6 +16,9 @@ import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
 import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
@@ -36,6 +35,7 @@ import com.gomomento.valkey.operator.kubernetes.v06.EarlierOperators;
 import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
 import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
 import com.gomomento.valkey.operator.kubernetes.watch.Watches;
+import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
 import com.gomomento.valkey.operator.kubernetes.write.EventWriter;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesLoadPort;
@@ -318,12 +318,12 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     }
 
     @Override
-public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
-    ClientWriter clients = new ClientWriter(writer, mirror);
-    return all(actions, action -> clients.run(owner, action));
-}
+    public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
+        ClientWriter clients = new ClientWriter(writer, mirror);
+        return all(actions, action -> clients.run(owner, action));
+    }
 
-@Override
+    @Override
     public List<ActionResult> resize(ClusterDeclaration owner, List<ResizePod> resizes) {
         return all(resizes, resize -> executor.resize(owner, resize));
     }

@@ -1,7 +1,4 @@
 package com.gomomento.valkey.operator.valkey;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.valkey.command.StandaloneServers;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -12,11 +9,14 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.access.AclUsers;
 import com.gomomento.valkey.operator.valkey.access.Certificates;
+import com.gomomento.valkey.operator.valkey.command.StandaloneServers;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
 import com.gomomento.valkey.operator.valkey.failover.Failovers;
 import com.gomomento.valkey.operator.valkey.failover.Lifelines;
@@ -168,9 +168,11 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     @Override
-public Optional<StandalonePort> standalone() { return Optional.of(new StandaloneServers(connections, fanOut, limits)); }
+    public Optional<StandalonePort> standalone() {
+        return Optional.of(new StandaloneServers(connections, fanOut, limits));
+    }
 
-@Override
+    @Override
     public Optional<TlsPort> tls() {
         return Optional.of(certificates);
     }

@@ -1,14 +1,13 @@
 package com.gomomento.valkey.operator.core.access;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.model.Endpoint;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.Endpoint;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Validates the user's TLS Secret. Users' alerts match the sentences that v0.6 has, too. */
 public final class TlsSecret {
@@ -54,16 +53,19 @@ public final class TlsSecret {
     }
 
     /** Returns the names under which clients reach the servers, apart from those of the headless Service. */
-private static Stream<String> furtherNames(ClusterDeclaration cluster) {
-    Endpoint endpoint = cluster.endpoint(Optional.empty());
-    return cluster.reach().isStandalone()
-        ? Stream.of(ServiceName.PRIMARY, ServiceName.REPLICAS).map(service -> endpoint.host(cluster.key(), service))
-        : cluster.reach().external().map(external -> "*." + external.domain()).stream();
-}
+    private static Stream<String> furtherNames(ClusterDeclaration cluster) {
+        Endpoint endpoint = cluster.endpoint(Optional.empty());
+        return cluster.reach().isStandalone()
+                ? Stream.of(ServiceName.PRIMARY, ServiceName.REPLICAS)
+                        .map(service -> endpoint.host(cluster.key(), service))
+                : cluster.reach().external().map(external -> "*." + external.domain()).stream();
+    }
 
-private static Optional<String> unfit(Examination.Sound files, ClusterDeclaration cluster, Instant now) {
-    Stream<String> uncovered = furtherNames(cluster).filter(name -> !files.names().contains("*" + name.substring(name.indexOf('.'))));
-    for (String name : Stream.concat(Stream.of(cluster.host(), "*." + cluster.host()), uncovered).toList()) {
+    private static Optional<String> unfit(Examination.Sound files, ClusterDeclaration cluster, Instant now) {
+        Stream<String> uncovered =
+                furtherNames(cluster).filter(name -> !files.names().contains("*" + name.substring(name.indexOf('.'))));
+        for (String name : Stream.concat(Stream.of(cluster.host(), "*." + cluster.host()), uncovered)
+                .toList()) {
             if (!files.names().contains(name)) {
                 return Optional.of(" missing SAN \"" + name + "\"");
             }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  */
 final class AccessRules {
 
-    
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
     private static final Pattern GLOB = Pattern.compile("[^\\p{Z}\\p{Cc}]+");
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");

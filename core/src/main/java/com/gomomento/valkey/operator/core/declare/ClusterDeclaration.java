@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.declare;
-import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -7,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -67,7 +67,8 @@ public record ClusterDeclaration(
         String rotation,
         String dnsDomain,
         SortedMap<String, String> requests,
-        PodOptions podOptions, DeclarationDetails details) {
+        PodOptions podOptions,
+        DeclarationDetails details) {
 
     /** Annotation: each new value asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
@@ -86,29 +87,53 @@ public record ClusterDeclaration(
         podAnnotations = Check.sortedCopy(podAnnotations);
     }
 
-/** Creates the declaration of a sharded cluster that only pods reach. */
-public ClusterDeclaration(
-        ClusterKey key,
-        String uid,
-        long generation,
-        boolean deleting,
-        Optional<Instant> formedAt,
-        String configRef,
-        int shards,
-        int replicasPerShard,
-        List<UserDeclaration> acl,
-        Optional<String> tlsSecret,
-        List<String> zones,
-        Optional<ZoneSpread> zoneSpread,
-        SortedMap<String, String> nodeSelector,
-        List<Toleration> tolerations,
-        SortedMap<String, String> podAnnotations,
-        boolean paused,
-        Tls tls,
-        String rotation,
-        String dnsDomain,
-        SortedMap<String, String> requests,
-        PodOptions podOptions) { this(key, uid, generation, deleting, formedAt, configRef, shards, replicasPerShard, acl, tlsSecret, zones, zoneSpread, nodeSelector, tolerations, podAnnotations, paused, tls, rotation, dnsDomain, requests, podOptions, DeclarationDetails.NONE); }
+    /** Creates the declaration of a sharded cluster that only pods reach. */
+    public ClusterDeclaration(
+            ClusterKey key,
+            String uid,
+            long generation,
+            boolean deleting,
+            Optional<Instant> formedAt,
+            String configRef,
+            int shards,
+            int replicasPerShard,
+            List<UserDeclaration> acl,
+            Optional<String> tlsSecret,
+            List<String> zones,
+            Optional<ZoneSpread> zoneSpread,
+            SortedMap<String, String> nodeSelector,
+            List<Toleration> tolerations,
+            SortedMap<String, String> podAnnotations,
+            boolean paused,
+            Tls tls,
+            String rotation,
+            String dnsDomain,
+            SortedMap<String, String> requests,
+            PodOptions podOptions) {
+        this(
+                key,
+                uid,
+                generation,
+                deleting,
+                formedAt,
+                configRef,
+                shards,
+                replicasPerShard,
+                acl,
+                tlsSecret,
+                zones,
+                zoneSpread,
+                nodeSelector,
+                tolerations,
+                podAnnotations,
+                paused,
+                tls,
+                rotation,
+                dnsDomain,
+                requests,
+                podOptions,
+                DeclarationDetails.NONE);
+    }
 
     /** Creates a declaration without further annotations and fields for pods. */
     public ClusterDeclaration(
@@ -231,13 +256,18 @@ public ClusterDeclaration(
     public ClusterDeclaration withRequests(Map<String, String> annotations) {
         SortedMap<String, String> ours = new TreeMap<>(annotations);
         ours.keySet().removeIf(name -> !name.startsWith(SpecResolver.RESERVED_PREFIX));
-        return with(formedAt, rotation, dnsDomain, ours, details); }
+        return with(formedAt, rotation, dnsDomain, ours, details);
+    }
 
-/** Returns a copy with this mode and these Services. */
-public ClusterDeclaration withReach(Reach reach) { return with(formedAt, rotation, dnsDomain, requests, details.withReach(reach)); }
+    /** Returns a copy with this mode and these Services. */
+    public ClusterDeclaration withReach(Reach reach) {
+        return with(formedAt, rotation, dnsDomain, requests, details.withReach(reach));
+    }
 
-/** Returns the mode, and the Services that clients use. */
-public Reach reach() { return details.reach(); }
+    /** Returns the mode, and the Services that clients use. */
+    public Reach reach() {
+        return details.reach();
+    }
 
     /** Returns how clients reach the cluster, given this fingerprint of its TLS Secret. */
     public Endpoint endpoint(Optional<Fingerprint> secret) {
@@ -253,7 +283,8 @@ public Reach reach() { return details.reach(); }
             Optional<Instant> formed,
             String otherRotation,
             String otherDomain,
-            SortedMap<String, String> otherRequests, DeclarationDetails otherDetails) {
+            SortedMap<String, String> otherRequests,
+            DeclarationDetails otherDetails) {
         return new ClusterDeclaration(
                 key,
                 uid,
@@ -274,7 +305,9 @@ public Reach reach() { return details.reach(); }
                 tls,
                 otherRotation,
                 otherDomain,
-                otherRequests, podOptions, otherDetails);
+                otherRequests,
+                podOptions,
+                otherDetails);
     }
 
     /** Returns the time in the annotation {@link #RESTART}; empty without it, or if it is no RFC 3339 time. */

@@ -97,8 +97,9 @@ public final class SpecResolver {
         AccessRules users = new AccessRules(catalog, problems);
         chain.flatMap(ConfigChain::acl).ifPresent(shared -> users.add("acl of " + shared.where(), shared.value()));
         users.add("spec.acl", declaration.acl());
-// Without its ValkeyConfig, nobody knows whether the cluster has users.
-ReachCheck.check(declaration, server, chain.isEmpty() || !users.resolved().isEmpty(), problems);
+        // Without its ValkeyConfig, nobody knows whether the cluster has users.
+        ReachCheck.check(
+                declaration, server, chain.isEmpty() || !users.resolved().isEmpty(), problems);
         if (!problems.isEmpty() || server.isEmpty()) {
             return new Resolution.Unusable(problems.sentence());
         }

@@ -9,8 +9,12 @@ public enum ClusterMode {
 
     private final String word;
 
-    ClusterMode(String word) { this.word = word; }
+    ClusterMode(String word) {
+        this.word = word;
+    }
 
     /** Returns the word in the custom resource. */
-    public String word() { return word; }
+    public String word() {
+        return word;
+    }
 }

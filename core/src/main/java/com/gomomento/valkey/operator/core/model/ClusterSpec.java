@@ -80,6 +80,8 @@ public record ClusterSpec(
         return endpoint.host(key);
     }
 
-/** Returns the mode, and the Services that clients use. */
-public Reach reach() { return endpoint.reach(); }
+    /** Returns the mode, and the Services that clients use. */
+    public Reach reach() {
+        return endpoint.reach();
+    }
 }

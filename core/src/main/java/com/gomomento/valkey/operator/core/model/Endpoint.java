@@ -20,10 +20,14 @@ public record Endpoint(String dnsDomain, Optional<Tls> tls, Optional<Fingerprint
     }
 
     /** Returns the DNS name of a cluster's headless Service. Each member has its own name below it. */
-    public String host(ClusterKey cluster) { return inNamespace(cluster.name(), cluster); }
+    public String host(ClusterKey cluster) {
+        return inNamespace(cluster.name(), cluster);
+    }
 
     /** Returns the DNS name of one of a cluster's other Services. */
-    public String host(ClusterKey cluster, ServiceName service) { return inNamespace(service.of(cluster), cluster); }
+    public String host(ClusterKey cluster, ServiceName service) {
+        return inNamespace(service.of(cluster), cluster);
+    }
 
     /** Returns the DNS name to which clients inside Kubernetes connect first. */
     public String clientHost(ClusterKey cluster) {

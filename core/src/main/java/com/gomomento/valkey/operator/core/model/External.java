@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
+
 import java.util.Locale;
 
 /**

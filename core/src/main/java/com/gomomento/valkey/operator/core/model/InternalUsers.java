@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
+
 import java.util.Set;
 
 /**
@@ -19,14 +20,12 @@ public final class InternalUsers {
     public static final String IDENTITY = OPERATOR + "-identity";
 
     /** The names of all of them. */
-public static final Set<String> ALL = Set.of(OPERATOR, REPLICATION, IDENTITY);
+    public static final Set<String> ALL = Set.of(OPERATOR, REPLICATION, IDENTITY);
 
-private InternalUsers() {}
+    private InternalUsers() {}
 
     /** Returns the password of {@link #IDENTITY}. It may reach a stranger, who can't work out the operator's from it. */
     public static SecretText identityPassword(SecretText operator) {
         return SecretText.of(SecretText.of(IDENTITY + operator.reveal()).sha256Hex());
     }
-
-
 }

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
+
 import java.util.Optional;
 
 /**
@@ -16,5 +17,7 @@ public record Reach(ClusterMode mode, ServiceOptions service, Optional<External>
     public static final Reach STANDALONE = new Reach(ClusterMode.STANDALONE, ServiceOptions.INSIDE, Optional.empty());
 
     /** True for one primary with replicas. */
-    public boolean isStandalone() { return mode == ClusterMode.STANDALONE; }
+    public boolean isStandalone() {
+        return mode == ClusterMode.STANDALONE;
+    }
 }

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
+
 import java.util.Locale;
 
 /** The Services whose EndpointSlices the operator writes itself. They have no selector. */
@@ -14,8 +15,12 @@ public enum ServiceName {
     public static final int LONGEST_CLUSTER_NAME = 54;
 
     /** Returns what follows the cluster's name and a dash. */
-    public String suffix() { return name().toLowerCase(Locale.ROOT); }
+    public String suffix() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 
     /** Returns the name of this Service of a cluster. */
-    public String of(ClusterKey cluster) { return cluster.name() + "-" + suffix(); }
+    public String of(ClusterKey cluster) {
+        return cluster.name() + "-" + suffix();
+    }
 }

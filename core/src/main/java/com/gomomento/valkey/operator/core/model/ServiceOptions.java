@@ -1,7 +1,8 @@
 package com.gomomento.valkey.operator.core.model;
-import java.util.TreeMap;
-import java.util.SortedMap;
+
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What users decide about a Service for clients.
@@ -31,12 +32,18 @@ public record ServiceOptions(Type type, SortedMap<String, String> annotations, L
 
         private final String word;
 
-        Type(String word) { this.word = word; }
+        Type(String word) {
+            this.word = word;
+        }
 
         /** Returns Kubernetes' word. */
-        public String word() { return word; }
+        public String word() {
+            return word;
+        }
     }
 
     /** True if clients outside of Kubernetes reach the Service. */
-    public boolean isExposed() { return type != Type.CLUSTER_IP; }
+    public boolean isExposed() {
+        return type != Type.CLUSTER_IP;
+    }
 }

@@ -8,5 +8,7 @@ package com.gomomento.valkey.operator.core.model;
  */
 public record Term(long number, NodeId primary) {
     /** Refuses a number below 1. */
-    public Term { Check.atLeast("term", 1, number); }
+    public Term {
+        Check.atLeast("term", 1, number);
+    }
 }

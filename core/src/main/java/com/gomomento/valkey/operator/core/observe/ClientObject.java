@@ -1,13 +1,14 @@
 package com.gomomento.valkey.operator.core.observe;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.model.Term;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import java.util.Map;
+
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.Term;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** An object by which clients find a cluster, with the fields that the operator decides. */
 public sealed interface ClientObject {
@@ -18,7 +19,9 @@ public sealed interface ClientObject {
     String suffix();
 
     /** Returns a text that tells it from the cluster's other objects, such as {@code Service primary}. */
-    default String key() { return kind() + " " + suffix(); }
+    default String key() {
+        return kind() + " " + suffix();
+    }
 
     /**
      * A Service without a selector.
@@ -28,18 +31,25 @@ public sealed interface ClientObject {
      * @param ports by their names
      * @param announced the domain below which the servers are to name themselves to clients; empty for their names inside Kubernetes
      */
-    record Service(ServiceName name, ServiceOptions options, SortedMap<String, Integer> ports, String announced) implements ClientObject {
+    record Service(ServiceName name, ServiceOptions options, SortedMap<String, Integer> ports, String announced)
+            implements ClientObject {
         /** The name of the port to which clients connect first. */
         public static final String CLIENT_PORT = "client";
 
         /** Copies the map. */
-        public Service { ports = Check.sortedCopy(ports); }
+        public Service {
+            ports = Check.sortedCopy(ports);
+        }
 
         @Override
-        public String kind() { return "Service"; }
+        public String kind() {
+            return "Service";
+        }
 
         @Override
-        public String suffix() { return name.suffix(); }
+        public String suffix() {
+            return name.suffix();
+        }
     }
 
     /**
@@ -50,23 +60,33 @@ public sealed interface ClientObject {
      * @param pods the address of each pod
      * @param term of the last primary that it has named. It stays when that pod is taken out.
      */
-    record EndpointSlice(ServiceName service, String port, SortedMap<NodeName, String> pods, Optional<Term> term) implements ClientObject {
+    record EndpointSlice(ServiceName service, String port, SortedMap<NodeName, String> pods, Optional<Term> term)
+            implements ClientObject {
         /** Copies the map. */
-        public EndpointSlice { pods = Check.sortedCopy(pods); }
+        public EndpointSlice {
+            pods = Check.sortedCopy(pods);
+        }
 
         /** Returns the EndpointSlice that leads to this primary. */
         public static EndpointSlice ofPrimary(NodeName pod, String ip, Term term) {
-            return new EndpointSlice(ServiceName.PRIMARY, Service.CLIENT_PORT, new TreeMap<>(Map.of(pod, ip)), Optional.of(term));
+            return new EndpointSlice(
+                    ServiceName.PRIMARY, Service.CLIENT_PORT, new TreeMap<>(Map.of(pod, ip)), Optional.of(term));
         }
 
         /** Returns a copy that leads nowhere. */
-        public EndpointSlice emptied() { return new EndpointSlice(service, port, new TreeMap<>(), term); }
+        public EndpointSlice emptied() {
+            return new EndpointSlice(service, port, new TreeMap<>(), term);
+        }
 
         @Override
-        public String kind() { return "EndpointSlice"; }
+        public String kind() {
+            return "EndpointSlice";
+        }
 
         @Override
-        public String suffix() { return service.suffix() + (port.equals(Service.CLIENT_PORT) ? "" : "-" + port); }
+        public String suffix() {
+            return service.suffix() + (port.equals(Service.CLIENT_PORT) ? "" : "-" + port);
+        }
     }
 
     /** The ConfigMap that tells applications how to connect. */
@@ -75,12 +95,18 @@ public sealed interface ClientObject {
         public static final String SUFFIX = "connection";
 
         /** Copies the map. */
-        public Connection { data = Check.sortedCopy(data); }
+        public Connection {
+            data = Check.sortedCopy(data);
+        }
 
         @Override
-        public String kind() { return "ConfigMap"; }
+        public String kind() {
+            return "ConfigMap";
+        }
 
         @Override
-        public String suffix() { return SUFFIX; }
+        public String suffix() {
+            return SUFFIX;
+        }
     }
 }

@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.core.observe;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import java.util.Optional;
-import java.util.List;
-import java.util.Collection;
-import com.gomomento.valkey.operator.core.model.Check;
 
 /**
  * The objects by which clients find one cluster, as they were seen.
@@ -18,7 +19,9 @@ public record ClientObjects(SortedMap<String, Seen> byKey) {
     public static final ClientObjects NONE = new ClientObjects(new TreeMap<>());
 
     /** Copies the map. */
-    public ClientObjects { byKey = Check.sortedCopy(byKey); }
+    public ClientObjects {
+        byKey = Check.sortedCopy(byKey);
+    }
 
     /**
      * One object.
@@ -39,30 +42,46 @@ public record ClientObjects(SortedMap<String, Seen> byKey) {
     }
 
     /** Returns the object that has the kind and name of this one. */
-    public Optional<Seen> like(ClientObject object) { return Optional.ofNullable(byKey.get(object.key())); }
+    public Optional<Seen> like(ClientObject object) {
+        return Optional.ofNullable(byKey.get(object.key()));
+    }
 
     /** Returns one Service. */
     public Optional<ClientObject.Service> service(ServiceName name) {
-        return all(ClientObject.Service.class).filter(service -> service.name() == name).findFirst();
+        return all(ClientObject.Service.class)
+                .filter(service -> service.name() == name)
+                .findFirst();
     }
 
     /** Returns the address of a Service's load balancer, once it has one. */
-    public Optional<String> address(ServiceName name) { return service(name).flatMap(this::like).flatMap(Seen::address); }
+    public Optional<String> address(ServiceName name) {
+        return service(name).flatMap(this::like).flatMap(Seen::address);
+    }
 
     /** Returns the EndpointSlices of one Service. */
     public List<ClientObject.EndpointSlice> slices(ServiceName name) {
-        return all(ClientObject.EndpointSlice.class).filter(slice -> slice.service() == name).toList();
+        return all(ClientObject.EndpointSlice.class)
+                .filter(slice -> slice.service() == name)
+                .toList();
     }
 
     /** Returns the EndpointSlice of the port to which clients of a Service connect first. */
     public Optional<ClientObject.EndpointSlice> slice(ServiceName name) {
-        return slices(name).stream().filter(slice -> slice.port().equals(ClientObject.Service.CLIENT_PORT)).findFirst();
+        return slices(name).stream()
+                .filter(slice -> slice.port().equals(ClientObject.Service.CLIENT_PORT))
+                .findFirst();
     }
 
     /** True if clients outside of Kubernetes reach one of the Services. */
-    public boolean isExposed() { return all(ClientObject.Service.class).anyMatch(service -> service.options().isExposed()); }
+    public boolean isExposed() {
+        return all(ClientObject.Service.class)
+                .anyMatch(service -> service.options().isExposed());
+    }
 
     private <T extends ClientObject> Stream<T> all(Class<T> kind) {
-        return byKey.values().stream().map(Seen::object).filter(kind::isInstance).map(kind::cast);
+        return byKey.values().stream()
+                .map(Seen::object)
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 }

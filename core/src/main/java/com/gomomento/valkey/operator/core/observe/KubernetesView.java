@@ -36,7 +36,8 @@ public record KubernetesView(
         OptionalInt minAvailable,
         Optional<Rotation> rotation,
         Optional<MountedCertificates> certificates,
-        Surroundings surroundings, ViewDetails details) {
+        Surroundings surroundings,
+        ViewDetails details) {
 
     /** Copies the maps. */
     public KubernetesView {
@@ -44,19 +45,33 @@ public record KubernetesView(
         pods = Check.sortedCopy(pods);
     }
 
-/** Creates the view of an adapter that writes no objects for clients. */
-public KubernetesView(
-        SortedMap<NodeName, NodeRecord> records,
-        SortedMap<NodeName, PodView> pods,
-        boolean servicePresent,
-        Optional<String> serverConfig,
-        Optional<Credentials> credentials,
-        boolean credentialsStored,
-        Optional<AclFile> aclFile,
-        OptionalInt minAvailable,
-        Optional<Rotation> rotation,
-        Optional<MountedCertificates> certificates,
-        Surroundings surroundings) { this(records, pods, servicePresent, serverConfig, credentials, credentialsStored, aclFile, minAvailable, rotation, certificates, surroundings, ViewDetails.NONE); }
+    /** Creates the view of an adapter that writes no objects for clients. */
+    public KubernetesView(
+            SortedMap<NodeName, NodeRecord> records,
+            SortedMap<NodeName, PodView> pods,
+            boolean servicePresent,
+            Optional<String> serverConfig,
+            Optional<Credentials> credentials,
+            boolean credentialsStored,
+            Optional<AclFile> aclFile,
+            OptionalInt minAvailable,
+            Optional<Rotation> rotation,
+            Optional<MountedCertificates> certificates,
+            Surroundings surroundings) {
+        this(
+                records,
+                pods,
+                servicePresent,
+                serverConfig,
+                credentials,
+                credentialsStored,
+                aclFile,
+                minAvailable,
+                rotation,
+                certificates,
+                surroundings,
+                ViewDetails.NONE);
+    }
 
     /** Creates a view that knows no Kubernetes nodes. */
     public KubernetesView(
@@ -114,13 +129,18 @@ public KubernetesView(
 
     /** Returns a copy with other surroundings. */
     public KubernetesView withSurroundings(Surroundings other) {
-        return with(pods, other, details); }
+        return with(pods, other, details);
+    }
 
-/** Returns a copy with these objects for clients. */
-public KubernetesView withClientObjects(ClientObjects objects) { return with(pods, surroundings, details.withClientObjects(Optional.of(objects))); }
+    /** Returns a copy with these objects for clients. */
+    public KubernetesView withClientObjects(ClientObjects objects) {
+        return with(pods, surroundings, details.withClientObjects(Optional.of(objects)));
+    }
 
-/** Returns the objects by which clients find the cluster; none if the adapter can't write them. */
-public ClientObjects clientObjects() { return details.clientObjects().orElse(ClientObjects.NONE); }
+    /** Returns the objects by which clients find the cluster; none if the adapter can't write them. */
+    public ClientObjects clientObjects() {
+        return details.clientObjects().orElse(ClientObjects.NONE);
+    }
 
     private KubernetesView with(SortedMap<NodeName, PodView> otherPods, Surroundings around, ViewDetails further) {
         return new KubernetesView(
@@ -133,7 +153,9 @@ public ClientObjects clientObjects() { return details.clientObjects().orElse(Cli
                 aclFile,
                 minAvailable,
                 rotation,
-                certificates, around, further);
+                certificates,
+                around,
+                further);
     }
 
     /**

@@ -1,11 +1,12 @@
 package com.gomomento.valkey.operator.core.observe;
-import java.util.SortedMap;
-import java.util.Set;
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.NodeId;
-import java.time.Duration;
+
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.ReplicationOffset;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /** The result of asking a server that runs with {@code cluster-enabled no}. */
 public sealed interface StandaloneReport {
@@ -27,8 +28,19 @@ public sealed interface StandaloneReport {
      * @param directives current values of the directives that it was asked for
      * @param load what clients have sent lately
      */
-    record Answer(NodeId id, String version, Optional<NodeReport.ReplicaLink> link, ReplicationOffset offset, String stream, Set<String> replicas,
-            String note, boolean stopping, NodeReport.MemoryUse memory, SortedMap<String, String> directives, NodeReport.Load load) implements StandaloneReport {
+    record Answer(
+            NodeId id,
+            String version,
+            Optional<NodeReport.ReplicaLink> link,
+            ReplicationOffset offset,
+            String stream,
+            Set<String> replicas,
+            String note,
+            boolean stopping,
+            NodeReport.MemoryUse memory,
+            SortedMap<String, String> directives,
+            NodeReport.Load load)
+            implements StandaloneReport {
         /** After this long without a word, a server has lost touch with another. */
         public static final Duration OUT_OF_TOUCH = Duration.ofSeconds(5);
 

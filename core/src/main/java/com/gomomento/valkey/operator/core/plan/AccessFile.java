@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.plan;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -38,17 +38,16 @@ public final class AccessFile {
     private static final String OPERATOR_RIGHTS =
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
                     + " +config|set +acl|setuser +acl|deluser +client|kill"
-                    + " +function|dump +function|restore +function|list +function|load +select"
-                    ;
+                    + " +function|dump +function|restore +function|list +function|load +select";
 
-private static final String OPERATOR_KEY_RIGHTS = " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
+    private static final String OPERATOR_KEY_RIGHTS = " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
 
     /** What the operator needs of standalone servers in addition: to change their roles, and to end a primary without a loss. */
-private static final String STANDALONE_RIGHTS = " +multi +exec +replicaof +client|pause +client|unpause +shutdown";
+    private static final String STANDALONE_RIGHTS = " +multi +exec +replicaof +client|pause +client|unpause +shutdown";
 
-private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +info";
+    private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +info";
 
-/**
+    /**
      * What one member needs on another: to follow it, and to write the keys of slots that move there. All of {@code cluster} has
      * to be given for {@code cluster|syncslots}, so the topology commands are taken away again. A copy over two channels
      * begins with {@code SYNC}. {@code PFCOUNT} counts as a read, but changes its key and is passed on like a write.
@@ -87,20 +86,26 @@ private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +in
      * @param rotation has further passwords of theirs
      */
     public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation) {
-    return render(clients, credentials, rotation, ClusterMode.CLUSTER);
-}
+        return render(clients, credentials, rotation, ClusterMode.CLUSTER);
+    }
 
-/** Like {@link #render(List, Credentials, Optional)}, for servers of this mode. */
-public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation, ClusterMode mode) {
-    boolean standalone = mode == ClusterMode.STANDALONE;
-    List<Credentials> valid = rotation.map(both -> List.of(both.previous(), both.next(), credentials))
+    /** Like {@link #render(List, Credentials, Optional)}, for servers of this mode. */
+    public static AclFile render(
+            List<String> clients, Credentials credentials, Optional<Rotation> rotation, ClusterMode mode) {
+        boolean standalone = mode == ClusterMode.STANDALONE;
+        List<Credentials> valid = rotation.map(both -> List.of(both.previous(), both.next(), credentials))
                 .orElse(List.of(credentials));
         List<String> lines = new ArrayList<>();
-        lines.add(internal(InternalUsers.OPERATOR, valid.stream().map(Credentials::operator),
-    OPERATOR_RIGHTS + (standalone ? STANDALONE_RIGHTS : "") + OPERATOR_KEY_RIGHTS));
-if (standalone) {
-    lines.add(internal(InternalUsers.IDENTITY, valid.stream().map(Credentials::operator).map(InternalUsers::identityPassword), IDENTITY_RIGHTS));
-}
+        lines.add(internal(
+                InternalUsers.OPERATOR,
+                valid.stream().map(Credentials::operator),
+                OPERATOR_RIGHTS + (standalone ? STANDALONE_RIGHTS : "") + OPERATOR_KEY_RIGHTS));
+        if (standalone) {
+            lines.add(internal(
+                    InternalUsers.IDENTITY,
+                    valid.stream().map(Credentials::operator).map(InternalUsers::identityPassword),
+                    IDENTITY_RIGHTS));
+        }
         lines.add(
                 internal(InternalUsers.REPLICATION, valid.stream().map(Credentials::replication), REPLICATION_RIGHTS));
         if (clients.stream().noneMatch(line -> line.startsWith("user " + DEFAULT_USER + " "))) {

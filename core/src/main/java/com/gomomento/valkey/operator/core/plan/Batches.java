@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 final class Batches {
     /** The batches, in the order in which they run. */
     private enum Stage {
-/** Clients may be waiting for it, and nothing else depends on it. */
-FOR_CLIENTS,
+        /** Clients may be waiting for it, and nothing else depends on it. */
+        FOR_CLIENTS,
         /** If the operator crashed between a new pod and the budget that counts it, Kubernetes could evict a last copy. */
         BUDGET_FOR_NEW_PODS,
         WRITES,
@@ -40,7 +40,7 @@ FOR_CLIENTS,
 
     private static Stage stage(Action action, boolean createsPods) {
         return switch (action) {
-case ClientAction _ -> Stage.FOR_CLIENTS;
+            case ClientAction _ -> Stage.FOR_CLIENTS;
             case KubernetesAction.ApplyDisruptionBudget _ when createsPods -> Stage.BUDGET_FOR_NEW_PODS;
             case KubernetesAction.DeletePod _ -> Stage.DELETIONS;
             case KubernetesAction _ -> Stage.WRITES;

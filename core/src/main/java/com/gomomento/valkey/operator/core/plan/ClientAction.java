@@ -1,7 +1,8 @@
 package com.gomomento.valkey.operator.core.plan;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
+
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import java.util.Optional;
 
 /** A write to an object by which clients find the cluster. */
 public sealed interface ClientAction extends Action {
@@ -17,15 +18,21 @@ public sealed interface ClientAction extends Action {
      */
     record Write(ClientObject object, Optional<String> version) implements ClientAction {
         /** Writes an object over the one with its name among these. */
-        public Write(ClientObject object, ClientObjects seen) { this(object, seen.like(object).map(ClientObjects.Seen::version)); }
+        public Write(ClientObject object, ClientObjects seen) {
+            this(object, seen.like(object).map(ClientObjects.Seen::version));
+        }
 
         @Override
-        public String key() { return "write the " + object.suffix() + " " + object.kind(); }
+        public String key() {
+            return "write the " + object.suffix() + " " + object.kind();
+        }
     }
 
     /** Delete an object, if it still has this UID. */
     record Delete(ClientObject object, String uid) implements ClientAction {
         @Override
-        public String key() { return "delete the " + object.suffix() + " " + object.kind(); }
+        public String key() {
+            return "delete the " + object.suffix() + " " + object.kind();
+        }
     }
 }

@@ -35,7 +35,8 @@ public record ClusterStatus(
         int desiredNodes,
         int slotsAssigned,
         Optional<String> version,
-        String endpoint, StatusDetails details) {
+        String endpoint,
+        StatusDetails details) {
 
     public static final String PROGRESSING = "Progressing";
     public static final String STALLED = "Stalled";
@@ -51,19 +52,33 @@ public record ClusterStatus(
         nodes = List.copyOf(nodes);
     }
 
-/** Creates the status of a cluster that only pods reach. */
-public ClusterStatus(
-        ClusterState state,
-        String message,
-        long observedGeneration,
-        List<Condition> conditions,
-        int shards,
-        List<Node> nodes,
-        int readyNodes,
-        int desiredNodes,
-        int slotsAssigned,
-        Optional<String> version,
-        String endpoint) { this(state, message, observedGeneration, conditions, shards, nodes, readyNodes, desiredNodes, slotsAssigned, version, endpoint, StatusDetails.NONE); }
+    /** Creates the status of a cluster that only pods reach. */
+    public ClusterStatus(
+            ClusterState state,
+            String message,
+            long observedGeneration,
+            List<Condition> conditions,
+            int shards,
+            List<Node> nodes,
+            int readyNodes,
+            int desiredNodes,
+            int slotsAssigned,
+            Optional<String> version,
+            String endpoint) {
+        this(
+                state,
+                message,
+                observedGeneration,
+                conditions,
+                shards,
+                nodes,
+                readyNodes,
+                desiredNodes,
+                slotsAssigned,
+                version,
+                endpoint,
+                StatusDetails.NONE);
+    }
 
     /**
      * True if this status describes a cluster that is still being created. While an input can't be used, the state does not show
@@ -120,7 +135,11 @@ public ClusterStatus(
                 nodes,
                 readyNodes,
                 desiredNodes,
-                slotsAssigned, version, endpoint, details); }
+                slotsAssigned,
+                version,
+                endpoint,
+                details);
+    }
 
     /**
      * A line of {@code status.nodes}.

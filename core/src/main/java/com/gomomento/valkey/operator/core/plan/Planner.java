@@ -1,9 +1,4 @@
 package com.gomomento.valkey.operator.core.plan;
-import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
-import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
-import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
-import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
-import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -12,6 +7,11 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
+import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
+import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
+import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
+import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
 import com.gomomento.valkey.operator.core.plan.config.AccessRule;
 import com.gomomento.valkey.operator.core.plan.config.DirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
@@ -108,7 +108,12 @@ public final class Planner {
             new MoveApartRule(),
             new BudgetRule(),
             new BookkeepingRule(),
-            new AccessRule(), new PrimaryRouteRule(), new StandaloneServicesRule(), new ExternalServiceRule(), new AnnounceRule(), new ConnectionRule());
+            new AccessRule(),
+            new PrimaryRouteRule(),
+            new StandaloneServicesRule(),
+            new ExternalServiceRule(),
+            new AnnounceRule(),
+            new ConnectionRule());
 
     /** Rules that change what runs. They rest while no usable spec is known. */
     private static final Set<Class<? extends Rule>> CHANGES = Set.of(

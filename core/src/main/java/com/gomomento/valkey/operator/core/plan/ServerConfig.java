@@ -178,13 +178,13 @@ public final class ServerConfig {
         Resources resources = spec.server().resources();
         replicaBuffer(users, leftByData(resources, maxmemory)).ifPresent(limit -> directives.put(BUFFER_LIMIT, limit));
         if (spec.reach().isStandalone()) {
-    directives.putAll(STANDALONE);
-    if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {
-        directives.put(PING_PERIOD, "1");
-    }
-} else if (spec.server().version().compareTo(V9_0) >= 0) {
+            directives.putAll(STANDALONE);
+            if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {
+                directives.put(PING_PERIOD, "1");
+            }
+        } else if (spec.server().version().compareTo(V9_0) >= 0) {
             // An older server does not start with these.
-SortedMap<String, String> ofV9 = new TreeMap<>(Map.of(
+            SortedMap<String, String> ofV9 = new TreeMap<>(Map.of(
                     "shutdown-on-sigterm",
                     "failover",
                     "slot-migration-max-failover-repl-bytes",
@@ -362,8 +362,7 @@ SortedMap<String, String> ofV9 = new TreeMap<>(Map.of(
      */
     public static boolean standsForElection(ClusterSpec spec, long downSeconds) {
         long factor = number(spec, "cluster-replica-validity-factor", 10);
-        Duration limit =
-                nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 10));
+        Duration limit = nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 10));
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 

@@ -1,9 +1,10 @@
 package com.gomomento.valkey.operator.core.port;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import java.util.SortedMap;
+
 import com.gomomento.valkey.operator.core.model.NodeName;
-import java.util.List;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
 
 /** What the core needs from servers that run with {@code cluster-enabled no}. Every call ends by a deadline. */
 public interface StandalonePort {

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.core.port;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -90,9 +90,11 @@ public interface ValkeyPort {
     }
 
     /** Returns the means for {@code mode: Standalone}. Without them, such a cluster is Invalid. */
-default Optional<StandalonePort> standalone() { return Optional.empty(); }
+    default Optional<StandalonePort> standalone() {
+        return Optional.empty();
+    }
 
-/**
+    /**
      * How to reach one member's server.
      *
      * @param name name of the member
@@ -111,7 +113,9 @@ default Optional<StandalonePort> standalone() { return Optional.empty(); }
             int port,
             SecretText password,
             SortedSet<String> directives,
-            Optional<Trust> tls, Optional<NodeId> mustBe, ClusterMode mode) {
+            Optional<Trust> tls,
+            Optional<NodeId> mustBe,
+            ClusterMode mode) {
         /** Refuses a blank address and ports outside 1 to 65535. */
         public Target {
             directives = Collections.unmodifiableSortedSet(new TreeSet<>(directives));
@@ -122,11 +126,18 @@ default Optional<StandalonePort> standalone() { return Optional.empty(); }
         }
 
         /** Creates a target in a sharded cluster. */
-public Target(NodeName name, String ip, int port, SecretText password, SortedSet<String> directives, Optional<Trust> tls, Optional<NodeId> mustBe) {
-    this(name, ip, port, password, directives, tls, mustBe, ClusterMode.CLUSTER);
-}
+        public Target(
+                NodeName name,
+                String ip,
+                int port,
+                SecretText password,
+                SortedSet<String> directives,
+                Optional<Trust> tls,
+                Optional<NodeId> mustBe) {
+            this(name, ip, port, password, directives, tls, mustBe, ClusterMode.CLUSTER);
+        }
 
-/** Creates a target whose address is known to be the member's. */
+        /** Creates a target whose address is known to be the member's. */
         public Target(
                 NodeName name,
                 String ip,
@@ -149,10 +160,13 @@ public Target(NodeName name, String ip, int port, SecretText password, SortedSet
 
         /** Returns a copy that gives the password only to the server with this node id. */
         public Target onlyIf(NodeId id) {
-            return new Target(name, ip, port, password, directives, tls, Optional.of(id), mode); }
+            return new Target(name, ip, port, password, directives, tls, Optional.of(id), mode);
+        }
 
-/** Returns a copy for a server of this mode. */
-public Target in(ClusterMode other) { return new Target(name, ip, port, password, directives, tls, mustBe, other); }
+        /** Returns a copy for a server of this mode. */
+        public Target in(ClusterMode other) {
+            return new Target(name, ip, port, password, directives, tls, mustBe, other);
+        }
 
         /** Returns how to reach another member of the same cluster. */
         public Target at(NodeName member, String address) {

@@ -1,7 +1,4 @@
 package com.gomomento.valkey.operator.core.reconcile;
-import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
-import com.gomomento.valkey.operator.core.model.Reach;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -9,7 +6,9 @@ import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
@@ -23,6 +22,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.adoption.Adoption;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
+import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
 import com.gomomento.valkey.operator.core.reconcile.step.Execution;
@@ -127,28 +127,41 @@ public final class ReconcileLoop {
                 yield halt(declaration, published, reason, ledger, now);
             }
 
-            case KubernetesPort.Present present when !canRun(present) -> halt(present.declaration(), present.published(),
-    "this program supports neither spec.mode Standalone nor spec.external", ledger, now);
-case KubernetesPort.Present present ->
+            case KubernetesPort.Present present
+            when !canRun(present) ->
+                halt(
+                        present.declaration(),
+                        present.published(),
+                        "this program supports neither spec.mode Standalone nor spec.external",
+                        ledger,
+                        now);
+            case KubernetesPort.Present present ->
                 step(present, ledger.of(present.declaration().uid(), now), now, clock);
         };
     }
 
     /** False if an embedder's ports lack what the cluster needs. */
-private boolean canRun(KubernetesPort.Present cluster) {
-    Reach reach = cluster.declaration().reach();
-    boolean hasServices = cluster.view().details().clientObjects().isPresent();
-    return reach.isStandalone() ? hasServices && valkey.standalone().isPresent() : hasServices || reach.external().isEmpty();
-}
+    private boolean canRun(KubernetesPort.Present cluster) {
+        Reach reach = cluster.declaration().reach();
+        boolean hasServices = cluster.view().details().clientObjects().isPresent();
+        return reach.isStandalone()
+                ? hasServices && valkey.standalone().isPresent()
+                : hasServices || reach.external().isEmpty();
+    }
 
-private Outcome halt(ClusterDeclaration declaration, Optional<ClusterStatus> published, String reason, Ledger ledger, Instant now) {
-    Plan plan = Planner.halted(declaration, published, reason, ledger, now);
-    plan.events().forEach(journal::record);
-    publish(declaration, published, plan);
-    return new Outcome(plan.ledger(), plan.requeueAfter(), false);
-}
+    private Outcome halt(
+            ClusterDeclaration declaration,
+            Optional<ClusterStatus> published,
+            String reason,
+            Ledger ledger,
+            Instant now) {
+        Plan plan = Planner.halted(declaration, published, reason, ledger, now);
+        plan.events().forEach(journal::record);
+        publish(declaration, published, plan);
+        return new Outcome(plan.ledger(), plan.requeueAfter(), false);
+    }
 
-/** The phases of a step after {@link #adopt}. A comment says why each write before the plan can't wait for it. */
+    /** The phases of a step after {@link #adopt}. A comment says why each write before the plan can't wait for it. */
     private Outcome step(KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
         Phases step = new Phases(cluster, ledger, now, clock);
         step.handOver(); // The kubelet is already ending the primary of a deleted pod.
@@ -182,7 +195,7 @@ private Outcome halt(ClusterDeclaration declaration, Optional<ClusterStatus> pub
         private final Optional<ClusterSpec> spec;
         private final Optional<Trust> tls;
         private final Optional<StandaloneShard> standalone;
-private final Context context;
+        private final Context context;
         private final UrgentFailovers urgent;
         private Ledger ledger;
         private Duration spentOnAccess = Duration.ZERO;
@@ -198,8 +211,15 @@ private final Context context;
                     ? Optional.of(usable)
                     : ledger.lastGood();
             this.tls = Targets.trust(cluster, ledger.access());
-            this.standalone = cluster.declaration().reach().isStandalone() ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock)) : Optional.empty();
-this.context = new Context(cluster.declaration().key(), Targets.of(cluster, tls, spec, ledger, now), standalone.isPresent() ? standalone.get() : valkey, journal, clock);
+            this.standalone = cluster.declaration().reach().isStandalone()
+                    ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
+                    : Optional.empty();
+            this.context = new Context(
+                    cluster.declaration().key(),
+                    Targets.of(cluster, tls, spec, ledger, now),
+                    standalone.isPresent() ? standalone.get() : valkey,
+                    journal,
+                    clock);
             this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
         }
 
@@ -209,13 +229,13 @@ this.context = new Context(cluster.declaration().key(), Targets.of(cluster, tls,
 
         Observation observe() {
             KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
-Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
-return standalone.map(shard -> shard.whole(seen)).orElse(seen);
+            Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
+            return standalone.map(shard -> shard.whole(seen)).orElse(seen);
         }
 
         void elect(Observation seen) {
             standalone.ifPresent(StandaloneShard::endSuperseded);
-urgent.watch(seen);
+            urgent.watch(seen);
             valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
             ledger = urgent.noted();
         }

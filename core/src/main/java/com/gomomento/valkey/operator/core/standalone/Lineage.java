@@ -1,22 +1,23 @@
 package com.gomomento.valkey.operator.core.standalone;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.model.Term;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.observe.PodView;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.NodeName;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
-import java.util.Map;
-import java.util.List;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
-import java.util.HashMap;
-import java.util.function.Function;
-import java.util.Comparator;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decides which server of a standalone cluster is its primary. Several may have been promoted, by two operators or across a cut of the
@@ -46,7 +47,8 @@ public final class Lineage {
         this.view = view;
         Optional<ClientObject.EndpointSlice> slice = view.clientObjects().slice(ServiceName.PRIMARY);
         this.routed = slice.flatMap(ClientObject.EndpointSlice::term);
-        routed.ifPresent(term -> remember(term, slice.orElseThrow().pods().values().stream().findFirst().orElse("")));
+        routed.ifPresent(term -> remember(
+                term, slice.orElseThrow().pods().values().stream().findFirst().orElse("")));
         reports.forEach((name, report) -> {
             if (report instanceof StandaloneReport.Answer answer) {
                 servers.add(new StandaloneServer(name, ips.apply(name), answer));
@@ -71,8 +73,11 @@ public final class Lineage {
     private Optional<Term> judge() {
         Comparator<Term> byRank = Comparator.comparingLong(Term::number)
                 .thenComparing(term -> routed.equals(Optional.of(term)))
-                .thenComparingLong(term -> server(term.primary()).map(server -> server.answer().offset().bytes()).orElse(-1L));
-        Optional<Term> answering = servers.stream().flatMap(server -> termLedBy(server).stream()).max(byRank);
+                .thenComparingLong(term -> server(term.primary())
+                        .map(server -> server.answer().offset().bytes())
+                        .orElse(-1L));
+        Optional<Term> answering =
+                servers.stream().flatMap(server -> termLedBy(server).stream()).max(byRank);
         Stream<Term> absent = terms.values().stream()
                 .filter(term -> server(term.primary()).isEmpty())
                 .filter(term -> mayRun(term.primary()) || livesOn(term, answering));
@@ -84,7 +89,9 @@ public final class Lineage {
         return servers.stream()
                 .filter(replica -> replica.follows(term.primary()))
                 .anyMatch(replica -> answering.isEmpty()
-                        || (replica.holdsCopy() && (replica.hasSynced() || termOfData(replica) > answering.get().number())));
+                        || (replica.holdsCopy()
+                                && (replica.hasSynced()
+                                        || termOfData(replica) > answering.get().number())));
     }
 
     /** True if a primary does not answer, and nobody knows that it has ended. */
@@ -93,14 +100,16 @@ public final class Lineage {
                 .filter(name -> !(reports.get(name) instanceof StandaloneReport.Answer))
                 .anyMatch(name -> {
                     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
-                    boolean isIt = recordedId(name).map(primary::equals)
+                    boolean isIt = recordedId(name)
+                            .map(primary::equals)
                             .orElseGet(() -> pod.flatMap(PodView::ip).equals(Optional.of(address(primary))));
                     return isIt && pod.filter(PodView::finished).isEmpty();
                 });
     }
 
     Optional<NodeId> recordedId(NodeName name) {
-        return Optional.ofNullable(view.records().get(name)).flatMap(record -> record.status().nodeId());
+        return Optional.ofNullable(view.records().get(name))
+                .flatMap(record -> record.status().nodeId());
     }
 
     /** Returns the term that a server has begun. If somebody has erased its note, others still know it. */
@@ -112,43 +121,68 @@ public final class Lineage {
     public long termOfData(StandaloneServer server) {
         return server.follows()
                 .filter(_ -> server.holdsCopy())
-                .map(told -> server.hasSynced() ? terms.getOrDefault(told.term().primary(), told.term()).number() : told.earlier())
+                .map(told -> server.hasSynced()
+                        ? terms.getOrDefault(told.term().primary(), told.term()).number()
+                        : told.earlier())
                 .orElse(0L);
     }
 
     /** Returns the term in force; empty if no server has data, as far as is known. */
-    public Optional<Term> winner() { return winner; }
+    public Optional<Term> winner() {
+        return winner;
+    }
 
     /** Returns the primary of the term in force, if it answers. */
-    public Optional<StandaloneServer> primary() { return winner.flatMap(term -> server(term.primary())); }
+    public Optional<StandaloneServer> primary() {
+        return winner.flatMap(term -> server(term.primary()));
+    }
 
     /** True if the Service names the primary of the term in force. */
-    public boolean isRouted() { return winner.isPresent() && winner.equals(routed); }
+    public boolean isRouted() {
+        return winner.isPresent() && winner.equals(routed);
+    }
 
     /** True if the primary needs a new term: the Service has named a later one, or somebody has changed its role or its note by hand. */
     boolean needsNewTerm(StandaloneServer primary) {
         Term term = winner.orElseThrow();
-        return primary.answer().link().isPresent() || primary.note().isEmpty()
-                || routed.filter(named -> !named.equals(term) && named.number() >= term.number()).isPresent();
+        return primary.answer().link().isPresent()
+                || primary.note().isEmpty()
+                || routed.filter(named -> !named.equals(term) && named.number() >= term.number())
+                        .isPresent();
     }
 
     /** Returns the servers that were promoted, and whose term is over. */
     public List<StandaloneServer> superseded() {
-        return servers.stream().filter(server -> termLedBy(server).isPresent() && !termLedBy(server).equals(winner)).toList();
+        return servers.stream()
+                .filter(server ->
+                        termLedBy(server).isPresent() && !termLedBy(server).equals(winner))
+                .toList();
     }
 
     /** Returns the highest number of any term that is known; 0 if there is none. */
-    public long latestTerm() { return terms.values().stream().mapToLong(Term::number).max().orElse(0); }
+    public long latestTerm() {
+        return terms.values().stream().mapToLong(Term::number).max().orElse(0);
+    }
 
-    public List<StandaloneServer> servers() { return servers; }
+    public List<StandaloneServer> servers() {
+        return servers;
+    }
 
     /** Returns the server with this id, if it answers. */
-    public Optional<StandaloneServer> server(NodeId id) { return servers.stream().filter(server -> server.id().equals(id)).findFirst(); }
+    public Optional<StandaloneServer> server(NodeId id) {
+        return servers.stream().filter(server -> server.id().equals(id)).findFirst();
+    }
 
     /** Returns the address of a primary; empty if it is not known. */
-    String address(NodeId primary) { return addresses.getOrDefault(primary, ""); }
+    String address(NodeId primary) {
+        return addresses.getOrDefault(primary, "");
+    }
 
-    SortedMap<NodeName, StandaloneReport> reports() { return reports; }
+    SortedMap<NodeName, StandaloneReport> reports() {
+        return reports;
+    }
 
-    KubernetesView view() { return view; }
+    KubernetesView view() {
+        return view;
+    }
 }

@@ -1,9 +1,10 @@
 package com.gomomento.valkey.operator.core.standalone;
-import com.gomomento.valkey.operator.core.model.Term;
-import java.util.regex.Pattern;
-import java.util.Optional;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.Term;
+import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What the operator writes into a standalone server with each change of its role. Servers never restart, so a note lives exactly as long
@@ -18,7 +19,9 @@ public sealed interface Note {
         private static final Pattern FORM = Pattern.compile("primary-([1-9]\\d{0,14})");
 
         @Override
-        public String text() { return "primary-" + term; }
+        public String text() {
+            return "primary-" + term;
+        }
     }
 
     /**
@@ -30,11 +33,13 @@ public sealed interface Note {
      * @param earlier the number of the term that its data was from at that time; 0 if it had none
      */
     record Follows(Term term, String ip, String stream, long earlier) implements Note {
-        private static final Pattern FORM = Pattern.compile("replica-([1-9]\\d{0,14})-([0-9a-f]{40})-([\\w.]{1,45})-(\\w{1,40})-(\\d{1,15})");
+        private static final Pattern FORM =
+                Pattern.compile("replica-([1-9]\\d{0,14})-([0-9a-f]{40})-([\\w.]{1,45})-(\\w{1,40})-(\\d{1,15})");
 
         @Override
         public String text() {
-            return "replica-" + term.number() + "-" + term.primary() + "-" + ip.replace(':', '_') + "-" + stream + "-" + earlier;
+            return "replica-" + term.number() + "-" + term.primary() + "-" + ip.replace(':', '_') + "-" + stream + "-"
+                    + earlier;
         }
     }
 
@@ -46,8 +51,11 @@ public sealed interface Note {
         }
         Matcher follows = Follows.FORM.matcher(text);
         return follows.matches()
-                ? Optional.of(new Follows(new Term(Long.parseLong(follows.group(1)), new NodeId(follows.group(2))),
-                        follows.group(3).replace('_', ':'), follows.group(4), Long.parseLong(follows.group(5))))
+                ? Optional.of(new Follows(
+                        new Term(Long.parseLong(follows.group(1)), new NodeId(follows.group(2))),
+                        follows.group(3).replace('_', ':'),
+                        follows.group(4),
+                        Long.parseLong(follows.group(5))))
                 : Optional.empty();
     }
 }

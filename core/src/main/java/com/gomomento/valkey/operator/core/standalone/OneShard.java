@@ -1,23 +1,24 @@
 package com.gomomento.valkey.operator.core.standalone;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.model.Term;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.model.SlotSet;
-import java.util.Set;
-import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
-import java.util.OptionalLong;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.observe.MemberBelief;
-import java.util.List;
+
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ReplicationOffset;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Shows standalone servers as a cluster of one shard, so that the planner needs no rules of its own for them.
@@ -29,7 +30,8 @@ import java.util.ArrayList;
  * </ul>
  */
 public final class OneShard {
-    private static final NodeReport SUPERSEDED = new NodeReport.Unreachable(NodeReport.Unreachable.Reason.COMPLAINS, "it is a former primary, and another pod has taken its place");
+    private static final NodeReport SUPERSEDED = new NodeReport.Unreachable(
+            NodeReport.Unreachable.Reason.COMPLAINS, "it is a former primary, and another pod has taken its place");
 
     private final Lineage lineage;
 
@@ -42,32 +44,47 @@ public final class OneShard {
     }
 
     /** Returns a report for each server that was asked. */
-    public static SortedMap<NodeName, NodeReport> of(Lineage lineage) { return new OneShard(lineage).reports(); }
+    public static SortedMap<NodeName, NodeReport> of(Lineage lineage) {
+        return new OneShard(lineage).reports();
+    }
 
     private SortedMap<NodeName, NodeReport> reports() {
         List<StandaloneServer> current = new ArrayList<>(lineage.servers());
         current.removeAll(lineage.superseded());
         SortedMap<NodeId, MemberBelief> lines = new TreeMap<>();
         lineage.winner().ifPresent(term -> silentReplicas(term).forEach(line -> lines.put(line.id(), line)));
-        absent.ifPresent(term -> lines.put(term.primary(), owner(term, lineage.address(term.primary()),
-                current.stream().anyMatch(replica -> replica.follows(term.primary()) && replica.isLinked()))));
+        absent.ifPresent(term -> lines.put(
+                term.primary(),
+                owner(
+                        term,
+                        lineage.address(term.primary()),
+                        current.stream().anyMatch(replica -> replica.follows(term.primary()) && replica.isLinked()))));
         current.forEach(server -> lines.put(server.id(), line(server)));
         Beliefs view = new Beliefs(lines);
         long newestData = current.stream().mapToLong(lineage::termOfData).max().orElse(0);
 
         SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
-        lineage.reports().forEach((name, report) -> reports.put(name, report instanceof StandaloneReport.Silence(var why) ? why : SUPERSEDED));
+        lineage.reports()
+                .forEach((name, report) ->
+                        reports.put(name, report instanceof StandaloneReport.Silence(var why) ? why : SUPERSEDED));
         current.forEach(server -> reports.put(server.name(), report(server, view, newestData)));
         return reports;
     }
 
     /** Without gossip, only the primary can tell whether a member that does not answer the operator is alive. */
     private Stream<MemberBelief> silentReplicas(Term term) {
-        Set<String> inTouch = lineage.primary().map(primary -> primary.answer().replicas()).orElse(Set.of());
+        Set<String> inTouch =
+                lineage.primary().map(primary -> primary.answer().replicas()).orElse(Set.of());
         return lineage.view().pods().values().stream()
-                .filter(pod -> !pod.terminating() && lineage.reports().get(pod.name()) instanceof StandaloneReport.Silence)
-                .flatMap(pod -> lineage.recordedId(pod.name())
-                        .map(id -> member(id, pod.ip().orElse(""), Optional.of(term.primary()), pod.ip().filter(inTouch::contains).isPresent()))
+                .filter(pod ->
+                        !pod.terminating() && lineage.reports().get(pod.name()) instanceof StandaloneReport.Silence)
+                .flatMap(pod -> lineage
+                        .recordedId(pod.name())
+                        .map(id -> member(
+                                id,
+                                pod.ip().orElse(""),
+                                Optional.of(term.primary()),
+                                pod.ip().filter(inTouch::contains).isPresent()))
                         .stream());
     }
 
@@ -87,19 +104,30 @@ public final class OneShard {
     private NodeReport report(StandaloneServer server, Beliefs view, long newestData) {
         StandaloneReport.Answer answer = server.answer();
         Optional<NodeReport.ReplicaLink> link = followed(server).map(primary -> link(server, primary));
-        // The heir is chosen by its offset. A replica with data of an earlier term may have the higher one, and lacks all later writes.
+        // The heir is chosen by its offset. A replica with data of an earlier term may have the higher one, and lacks
+        // all later writes.
         boolean outdated = absent.isPresent() && lineage.termOfData(server) < newestData;
-        return new NodeReport.Reachable(server.id(), answer.version(), link.isPresent() ? Role.REPLICA : Role.PRIMARY, link,
+        return new NodeReport.Reachable(
+                server.id(),
+                answer.version(),
+                link.isPresent() ? Role.REPLICA : Role.PRIMARY,
+                link,
                 outdated ? new ReplicationOffset(0) : answer.offset(),
                 lineage.termLedBy(server).isEmpty() || !lineage.needsNewTerm(server),
-                lineage.latestTerm(), view, List.of(), answer.memory(), answer.directives(), answer.load());
+                lineage.latestTerm(),
+                view,
+                List.of(),
+                answer.memory(),
+                answer.directives(),
+                answer.load());
     }
 
     private NodeReport.ReplicaLink link(StandaloneServer server, NodeId primary) {
         Optional<NodeReport.ReplicaLink> own = server.answer().link();
         boolean asItIs = server.follows(primary) && server.obeys();
         return own.filter(link -> asItIs || !link.up())
-                .orElseGet(() -> new NodeReport.ReplicaLink(false, false, OptionalLong.of(0), lineage.address(primary)));
+                .orElseGet(
+                        () -> new NodeReport.ReplicaLink(false, false, OptionalLong.of(0), lineage.address(primary)));
     }
 
     private static MemberBelief owner(Term term, String ip, boolean alive) {
@@ -110,9 +138,19 @@ public final class OneShard {
         return belief(id, ip, primary, alive, 0, SlotSet.EMPTY);
     }
 
-    private static MemberBelief belief(NodeId id, String ip, Optional<NodeId> primary, boolean alive, long epoch, SlotSet slots) {
-        return new MemberBelief(id, Optional.of(ip).filter(known -> !known.isEmpty()), Optional.empty(),
-                primary.isPresent() ? Role.REPLICA : Role.PRIMARY, primary,
-                alive ? MemberBelief.Health.OK : MemberBelief.Health.FAILED, false, alive, new ConfigEpoch(epoch), slots, List.of());
+    private static MemberBelief belief(
+            NodeId id, String ip, Optional<NodeId> primary, boolean alive, long epoch, SlotSet slots) {
+        return new MemberBelief(
+                id,
+                Optional.of(ip).filter(known -> !known.isEmpty()),
+                Optional.empty(),
+                primary.isPresent() ? Role.REPLICA : Role.PRIMARY,
+                primary,
+                alive ? MemberBelief.Health.OK : MemberBelief.Health.FAILED,
+                false,
+                alive,
+                new ConfigEpoch(epoch),
+                slots,
+                List.of());
     }
 }

@@ -60,6 +60,8 @@ final class Aftermath {
                 case KubernetesAction write -> write(write);
                 case ResizePod resize -> resize(resize);
                 case ValkeyAction command -> command(command);
+                case ClientAction write ->
+                    throw new IllegalArgumentException("no story has objects for clients: " + write);
             }
             if (action.settles().isPositive()) {
                 pending.put(action.key(), scene.now.plus(action.settles()));

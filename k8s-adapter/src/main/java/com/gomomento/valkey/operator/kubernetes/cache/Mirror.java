@@ -1,17 +1,17 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.LabelSelector;
 import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
@@ -40,7 +40,7 @@ public final class Mirror {
     public final KindCache<Decoded<PodView>> pods;
     final KindCache<Readers.ServiceSeen> services;
     final KindCache<Optional<ClientManifests.Read>> slices;
-public final KindCache<Readers.ConfigMapSeen> configMaps;
+    public final KindCache<Readers.ConfigMapSeen> configMaps;
     public final KindCache<Readers.SecretSeen> secrets;
     final KindCache<Readers.BudgetSeen> budgets;
 
@@ -64,7 +64,7 @@ public final KindCache<Readers.ConfigMapSeen> configMaps;
         pods = cache(ResourceKind.POD, Readers::pod);
         services = cache(ResourceKind.SERVICE, Readers::service);
         slices = cache(ResourceKind.ENDPOINT_SLICE, ClientManifests::slice);
-configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
+        configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
         secrets = cache(ResourceKind.SECRET, Readers::secret);
         budgets = cache(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
         otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
@@ -83,23 +83,26 @@ configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
     }
 
     /** Returns the objects by which clients find this cluster. */
-public ClientObjects clientObjects(ClusterDeclaration cluster) {
-    return ClientObjects.of(Stream.of(
-                    clientObjects(services, Readers.ServiceSeen::forClients, cluster),
-                    clientObjects(slices, Function.identity(), cluster),
-                    clientObjects(configMaps, Readers.ConfigMapSeen::forClients, cluster))
-            .flatMap(Function.identity())
-            .toList());
-}
+    public ClientObjects clientObjects(ClusterDeclaration cluster) {
+        return ClientObjects.of(Stream.of(
+                        clientObjects(services, Readers.ServiceSeen::forClients, cluster),
+                        clientObjects(slices, Function.identity(), cluster),
+                        clientObjects(configMaps, Readers.ConfigMapSeen::forClients, cluster))
+                .flatMap(Function.identity())
+                .toList());
+    }
 
-private static <T> Stream<ClientObjects.Seen> clientObjects(KindCache<T> cache, Function<T, Optional<ClientManifests.Read>> part, ClusterDeclaration cluster) {
-    return cache.ownedBy(cluster.key().namespace(), cluster.uid()).stream()
-            .flatMap(object -> part.apply(object.value())
-                    .map(read -> new ClientObjects.Seen(read.object(), object.uid(), object.resourceVersion(), read.intact(), read.address()))
-                    .stream());
-}
+    private static <T> Stream<ClientObjects.Seen> clientObjects(
+            KindCache<T> cache, Function<T, Optional<ClientManifests.Read>> part, ClusterDeclaration cluster) {
+        return cache.ownedBy(cluster.key().namespace(), cluster.uid()).stream()
+                .flatMap(object -> part
+                        .apply(object.value())
+                        .map(read -> new ClientObjects.Seen(
+                                read.object(), object.uid(), object.resourceVersion(), read.intact(), read.address()))
+                        .stream());
+    }
 
-/** Returns why the mirror may lack objects of this cluster. */
+    /** Returns why the mirror may lack objects of this cluster. */
     Optional<String> gap(ClusterDeclaration cluster) {
         String namespace = cluster.key().namespace();
         long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
@@ -141,7 +144,7 @@ private static <T> Stream<ClientObjects.Seen> clientObjects(KindCache<T> cache, 
             case POD -> pods;
             case SERVICE -> services;
             case ENDPOINT_SLICE -> slices;
-case CONFIG_MAP -> configMaps;
+            case CONFIG_MAP -> configMaps;
             case SECRET -> secrets;
             case DISRUPTION_BUDGET -> budgets;
             case OTHER_BUDGET -> otherBudgets;

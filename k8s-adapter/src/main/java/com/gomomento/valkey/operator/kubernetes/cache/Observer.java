@@ -1,7 +1,4 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -9,7 +6,9 @@ import com.gomomento.valkey.operator.core.declare.Tenant;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
@@ -33,6 +32,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Builds the core's view of one cluster from the mirror. Only references that are missing there are read from the API
@@ -86,30 +86,37 @@ public final class Observer {
             SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, declaration);
             SortedMap<NodeName, PodView> pods = members(mirror.pods, declaration);
             KubernetesView view = new KubernetesView(
-                    records,
-                    pods,
-                    own(
-                                    mirror.services,
-                                    Names.service(declaration.key()),
+                            records,
+                            pods,
+                            own(
+                                            mirror.services,
+                                            Names.service(declaration.key()),
+                                            uid,
+                                            service -> Optional.of(service.upToDate()
+                                                    && service.namesUnready() == seen.servesUnready()))
+                                    .orElse(false),
+                            own(
+                                    mirror.configMaps,
+                                    Names.serverConfig(declaration.key()),
                                     uid,
-                                    service -> Optional.of(
-                                            service.upToDate() && service.namesUnready() == seen.servesUnready()))
-                            .orElse(false),
-                    own(
-                            mirror.configMaps,
-                            Names.serverConfig(declaration.key()),
-                            uid,
-                            Readers.ConfigMapSeen::serverConfig),
-                    credentialsInUse(mirror, known, declaration),
-                    stored.isPresent(),
-                    accessFile(mirror, declaration),
-                    own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
-                            .map(Readers.BudgetSeen::minAvailable)
-                            .orElse(OptionalInt.empty()),
-                    own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
-                    own(mirror.secrets, Names.certificates(declaration.key()), uid, Readers.SecretSeen::certificates),
-                    new Surroundings(
-                            mirror.machines(), otherBudgets(declaration, pods.values()), seen.heldByFinalizer())).withClientObjects(mirror.clientObjects(declaration));
+                                    Readers.ConfigMapSeen::serverConfig),
+                            credentialsInUse(mirror, known, declaration),
+                            stored.isPresent(),
+                            accessFile(mirror, declaration),
+                            own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
+                                    .map(Readers.BudgetSeen::minAvailable)
+                                    .orElse(OptionalInt.empty()),
+                            own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
+                            own(
+                                    mirror.secrets,
+                                    Names.certificates(declaration.key()),
+                                    uid,
+                                    Readers.SecretSeen::certificates),
+                            new Surroundings(
+                                    mirror.machines(),
+                                    otherBudgets(declaration, pods.values()),
+                                    seen.heldByFinalizer()))
+                    .withClientObjects(mirror.clientObjects(declaration));
             // An object may have been left out while the others were read.
             refuse(mirror.gap(declaration));
             boolean invalid = seen.status()
@@ -128,7 +135,11 @@ public final class Observer {
     /** Returns the names under which a cluster has objects of a kind, other than members and EndpointSlices. */
     public static List<ObjectName> reads(ResourceKind kind, ClusterKey key) {
         return switch (kind) {
-            case SERVICE -> Stream.concat(Stream.of(Names.service(key)), Stream.of(ServiceName.values()).map(name -> Names.forClients(key, name.suffix()))).toList();
+            case SERVICE ->
+                Stream.concat(
+                                Stream.of(Names.service(key)),
+                                Stream.of(ServiceName.values()).map(name -> Names.forClients(key, name.suffix())))
+                        .toList();
             case CONFIG_MAP -> List.of(Names.serverConfig(key), Names.forClients(key, ClientObject.Connection.SUFFIX));
             case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
             case SECRET ->

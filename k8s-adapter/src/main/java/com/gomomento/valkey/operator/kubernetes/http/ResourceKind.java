@@ -14,16 +14,16 @@ public enum ResourceKind {
     POD("Pod", "", "v1", "pods"),
     SERVICE("Service", "", "v1", "services"),
     ENDPOINT_SLICE("EndpointSlice", "discovery.k8s.io", "v1", "endpointslices"),
-CONFIG_MAP("ConfigMap", "", "v1", "configmaps"),
+    CONFIG_MAP("ConfigMap", "", "v1", "configmaps"),
     SECRET("Secret", "", "v1", "secrets"),
     DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
     OTHER_BUDGET("PodDisruptionBudget", "policy", "v1", "poddisruptionbudgets"),
     MACHINE("Node", "", "v1", "nodes");
 
     /** The label that says who writes an EndpointSlice. */
-public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+    public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
-private final String kind;
+    private final String kind;
     private final String group;
     private final String version;
     private final String plural;
@@ -60,10 +60,10 @@ private final String kind;
 
     /** The label that watched objects must have. Empty if all objects are watched. */
     public Optional<String> labelSelector() {
-if (this == ENDPOINT_SLICE) {
-    // Kubernetes copies the usual label from the headless Service to the EndpointSlices that it makes.
-    return Optional.of(SLICE_MANAGED_BY + "=" + ValkeyKind.GROUP);
-}
+        if (this == ENDPOINT_SLICE) {
+            // Kubernetes copies the usual label from the headless Service to the EndpointSlices that it makes.
+            return Optional.of(SLICE_MANAGED_BY + "=" + ValkeyKind.GROUP);
+        }
         return labelled
                 ? Optional.of(Markers.MANAGED_BY + (this == OTHER_BUDGET ? "!=" : "=") + Markers.OPERATOR)
                 : Optional.empty();

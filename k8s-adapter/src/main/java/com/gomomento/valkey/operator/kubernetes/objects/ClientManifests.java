@@ -1,27 +1,28 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
-import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.model.Term;
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.NodeId;
-import java.util.regex.Matcher;
-import com.gomomento.valkey.operator.core.plan.Markers;
-import java.util.Map;
-import java.util.List;
-import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
+
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
-import java.util.function.BiPredicate;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds and reads the objects by which clients find a cluster. */
 public final class ClientManifests {
@@ -53,7 +54,8 @@ public final class ClientManifests {
      *
      * @param before what it is now; empty if it does not exist
      */
-    public static Map<String, Object> manifest(ClusterDeclaration owner, ClientObject object, Optional<ClientObject> before) {
+    public static Map<String, Object> manifest(
+            ClusterDeclaration owner, ClientObject object, Optional<ClientObject> before) {
         Map<String, Object> content = new TreeMap<>();
         SortedMap<String, String> labels = Markers.labels(owner.key());
         Map<String, Object> annotations = new TreeMap<>();
@@ -80,12 +82,15 @@ public final class ClientManifests {
                 content.put("data", data);
             }
         }
-        Map<String, Object> manifest = OwnedObjects.object(kind(object), owner, Names.forClients(owner.key(), object.suffix()), content);
+        Map<String, Object> manifest =
+                OwnedObjects.object(kind(object), owner, Names.forClients(owner.key(), object.suffix()), content);
         OwnedObjects.metadata(OwnedObjects.withLabels(manifest, labels)).put("annotations", annotations);
         return manifest;
     }
 
-    private static void remove(Map<String, Object> patch, String field) { patch.put(field, Optional.empty().orElse(null)); }
+    private static void remove(Map<String, Object> patch, String field) {
+        patch.put(field, Optional.empty().orElse(null));
+    }
 
     private static Map<String, String> annotations(ClientObject.Service service) {
         Map<String, String> annotations = new TreeMap<>(service.options().annotations());
@@ -101,13 +106,27 @@ public final class ClientManifests {
     private static Map<String, Object> spec(ClientObject.Service service) {
         List<Map<String, Object>> ports = new ArrayList<>();
         service.ports().entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(named -> {
-            Map<String, Object> port = new TreeMap<>(Map.of("name", named.getKey(), "port", named.getValue(), "targetPort", ServerConfig.CLIENT_PORT, "protocol", "TCP"));
+            Map<String, Object> port = new TreeMap<>(Map.of(
+                    "name",
+                    named.getKey(),
+                    "port",
+                    named.getValue(),
+                    "targetPort",
+                    ServerConfig.CLIENT_PORT,
+                    "protocol",
+                    "TCP"));
             if (announcesNodePorts(service.name(), service.options().type())) {
                 port.put("nodePort", named.getValue());
             }
             ports.add(port);
         });
-        Map<String, Object> spec = new TreeMap<>(Map.of("type", service.options().type().word(), "ports", ports, "loadBalancerSourceRanges", service.options().sourceRanges()));
+        Map<String, Object> spec = new TreeMap<>(Map.of(
+                "type",
+                service.options().type().word(),
+                "ports",
+                ports,
+                "loadBalancerSourceRanges",
+                service.options().sourceRanges()));
         remove(spec, "selector");
         return spec;
     }
@@ -119,12 +138,27 @@ public final class ClientManifests {
 
     private static Map<String, Object> slice(ClusterKey cluster, ClientObject.EndpointSlice slice) {
         Map<String, Object> fields = new TreeMap<>();
-        slice.pods().values().stream().findFirst().ifPresent(ip -> fields.put("addressType", ip.contains(":") ? "IPv6" : "IPv4"));
+        slice.pods().values().stream()
+                .findFirst()
+                .ifPresent(ip -> fields.put("addressType", ip.contains(":") ? "IPv6" : "IPv4"));
         fields.put("ports", List.of(Map.of("name", slice.port(), "port", ServerConfig.CLIENT_PORT, "protocol", "TCP")));
-        fields.put("endpoints", slice.pods().entrySet().stream()
-                .map(pod -> Map.of("addresses", List.of(pod.getValue()), "conditions", Map.of("ready", true),
-                        "targetRef", Map.of("kind", "Pod", "namespace", cluster.namespace(), "name", pod.getKey().value())))
-                .toList());
+        fields.put(
+                "endpoints",
+                slice.pods().entrySet().stream()
+                        .map(pod -> Map.of(
+                                "addresses",
+                                List.of(pod.getValue()),
+                                "conditions",
+                                Map.of("ready", true),
+                                "targetRef",
+                                Map.of(
+                                        "kind",
+                                        "Pod",
+                                        "namespace",
+                                        cluster.namespace(),
+                                        "name",
+                                        pod.getKey().value())))
+                        .toList());
         return fields;
     }
 
@@ -137,51 +171,87 @@ public final class ClientManifests {
 
     /** Reads a Service; empty if it is none of those for clients. */
     static Optional<Read> service(KubeObject object) {
-        return serviceName(object, (name, suffix) -> suffix.equals(name.suffix())).map(name -> {
-            KubeObject spec = object.at("spec");
-            SortedMap<String, String> annotations = object.metadata().texts("annotations");
-            String announced = annotations.getOrDefault(ANNOUNCED, "");
-            annotations.keySet().retainAll(List.of(annotations.getOrDefault(OWN_ANNOTATIONS, "").split(",", -1)));
-            Optional<ServiceOptions.Type> type = Stream.of(ServiceOptions.Type.values()).filter(known -> spec.text("type").equals(Optional.of(known.word()))).findFirst();
-            SortedMap<String, Integer> ports = new TreeMap<>();
-            spec.objects("ports").forEach(port -> ports.put(port.text("name").orElse(""), port.number("port").orElse(0L).intValue()));
-            boolean intact = type.isPresent() && spec.at("selector").isEmpty()
-                    && (!announcesNodePorts(name, type.get()) || spec.objects("ports").stream().allMatch(port -> port.number("nodePort").equals(port.number("port"))));
-            ServiceOptions options = new ServiceOptions(type.orElse(ServiceOptions.Type.CLUSTER_IP), annotations, spec.words("loadBalancerSourceRanges"));
-            Optional<String> address = object.at("status", "loadBalancer").objects("ingress").stream()
-                    .flatMap(ingress -> ingress.text("hostname").or(() -> ingress.text("ip")).stream())
-                    .findFirst();
-            return new Read(new ClientObject.Service(name, options, ports, announced), intact, address);
-        });
+        return serviceName(object, (name, suffix) -> suffix.equals(name.suffix()))
+                .map(name -> {
+                    KubeObject spec = object.at("spec");
+                    SortedMap<String, String> annotations = object.metadata().texts("annotations");
+                    String announced = annotations.getOrDefault(ANNOUNCED, "");
+                    annotations
+                            .keySet()
+                            .retainAll(List.of(annotations
+                                    .getOrDefault(OWN_ANNOTATIONS, "")
+                                    .split(",", -1)));
+                    Optional<ServiceOptions.Type> type = Stream.of(ServiceOptions.Type.values())
+                            .filter(known -> spec.text("type").equals(Optional.of(known.word())))
+                            .findFirst();
+                    SortedMap<String, Integer> ports = new TreeMap<>();
+                    spec.objects("ports")
+                            .forEach(port -> ports.put(
+                                    port.text("name").orElse(""),
+                                    port.number("port").orElse(0L).intValue()));
+                    boolean intact = type.isPresent()
+                            && spec.at("selector").isEmpty()
+                            && (!announcesNodePorts(name, type.get())
+                                    || spec.objects("ports").stream()
+                                            .allMatch(port ->
+                                                    port.number("nodePort").equals(port.number("port"))));
+                    ServiceOptions options = new ServiceOptions(
+                            type.orElse(ServiceOptions.Type.CLUSTER_IP),
+                            annotations,
+                            spec.words("loadBalancerSourceRanges"));
+                    Optional<String> address = object.at("status", "loadBalancer").objects("ingress").stream()
+                            .flatMap(ingress -> ingress.text("hostname").or(() -> ingress.text("ip")).stream())
+                            .findFirst();
+                    return new Read(new ClientObject.Service(name, options, ports, announced), intact, address);
+                });
     }
 
     /** Reads an EndpointSlice; empty if it has none of the operator's names. */
     public static Optional<Read> slice(KubeObject object) {
-        return serviceName(object, (name, suffix) -> suffix.equals(name.suffix()) || suffix.startsWith(name.suffix() + "-")).map(name -> {
-            String rest = suffix(object).substring(name.suffix().length());
-            String port = rest.isEmpty() ? ClientObject.Service.CLIENT_PORT : rest.substring(1);
-            SortedMap<NodeName, String> pods = new TreeMap<>();
-            object.objects("endpoints").forEach(endpoint -> endpoint.at("targetRef").text("name")
-                    .filter(POD_NAME.asMatchPredicate())
-                    .filter(_ -> endpoint.at("conditions").flag("ready") && endpoint.words("addresses").size() == 1)
-                    .ifPresent(pod -> pods.put(new NodeName(pod), endpoint.words("addresses").getFirst())));
-            Optional<Term> term = object.metadata().at("annotations").text(TERM).map(TERM_FORM::matcher).filter(Matcher::matches)
-                    .map(found -> new Term(Long.parseLong(found.group(1)), new NodeId(found.group(2))));
-            boolean intact = pods.size() == object.objects("endpoints").size()
-                    && object.has(Map.of("ports", List.of(Map.of("name", port, "port", ServerConfig.CLIENT_PORT))))
-                    && object.metadata().at("labels").text(SERVICE_NAME).equals(Optional.of(ownerName(object) + "-" + name.suffix()));
-            return new Read(new ClientObject.EndpointSlice(name, port, pods, term), intact, Optional.empty());
-        });
+        return serviceName(
+                        object,
+                        (name, suffix) -> suffix.equals(name.suffix()) || suffix.startsWith(name.suffix() + "-"))
+                .map(name -> {
+                    String rest = suffix(object).substring(name.suffix().length());
+                    String port = rest.isEmpty() ? ClientObject.Service.CLIENT_PORT : rest.substring(1);
+                    SortedMap<NodeName, String> pods = new TreeMap<>();
+                    object.objects("endpoints")
+                            .forEach(endpoint -> endpoint.at("targetRef")
+                                    .text("name")
+                                    .filter(POD_NAME.asMatchPredicate())
+                                    .filter(_ -> endpoint.at("conditions").flag("ready")
+                                            && endpoint.words("addresses").size() == 1)
+                                    .ifPresent(pod -> pods.put(
+                                            new NodeName(pod),
+                                            endpoint.words("addresses").getFirst())));
+                    Optional<Term> term = object.metadata()
+                            .at("annotations")
+                            .text(TERM)
+                            .map(TERM_FORM::matcher)
+                            .filter(Matcher::matches)
+                            .map(found -> new Term(Long.parseLong(found.group(1)), new NodeId(found.group(2))));
+                    boolean intact = pods.size() == object.objects("endpoints").size()
+                            && object.has(
+                                    Map.of("ports", List.of(Map.of("name", port, "port", ServerConfig.CLIENT_PORT))))
+                            && object.metadata()
+                                    .at("labels")
+                                    .text(SERVICE_NAME)
+                                    .equals(Optional.of(ownerName(object) + "-" + name.suffix()));
+                    return new Read(new ClientObject.EndpointSlice(name, port, pods, term), intact, Optional.empty());
+                });
     }
 
     /** Reads a ConfigMap; empty if it is not the one for applications. */
     static Optional<Read> connection(KubeObject object) {
-        return Optional.of(object).filter(_ -> suffix(object).equals(ClientObject.Connection.SUFFIX))
+        return Optional.of(object)
+                .filter(_ -> suffix(object).equals(ClientObject.Connection.SUFFIX))
                 .map(_ -> new Read(new ClientObject.Connection(object.texts("data")), true, Optional.empty()));
     }
 
     private static Optional<ServiceName> serviceName(KubeObject object, BiPredicate<ServiceName, String> fits) {
-        return Stream.of(ServiceName.values()).filter(name -> fits.test(name, suffix(object))).findFirst();
+        return Stream.of(ServiceName.values())
+                .filter(name -> fits.test(name, suffix(object)))
+                .findFirst();
     }
 
     /** Returns what follows the name of the object's owner and a dash; empty if its name does not begin so. */
@@ -192,7 +262,10 @@ public final class ClientManifests {
     }
 
     private static String ownerName(KubeObject object) {
-        return object.metadata().objects("ownerReferences").stream().filter(reference -> reference.flag("controller"))
-                .flatMap(reference -> reference.text("name").stream()).findFirst().orElse("");
+        return object.metadata().objects("ownerReferences").stream()
+                .filter(reference -> reference.flag("controller"))
+                .flatMap(reference -> reference.text("name").stream())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -73,9 +73,11 @@ public final class Names {
     }
 
     /** The name of an object by which clients find the cluster. */
-public static ObjectName forClients(ClusterKey key, String suffix) { return new ObjectName(key.namespace(), key.name() + "-" + suffix); }
+    public static ObjectName forClients(ClusterKey key, String suffix) {
+        return new ObjectName(key.namespace(), key.name() + "-" + suffix);
+    }
 
-public static ObjectName member(ClusterKey key, NodeName name) {
+    public static ObjectName member(ClusterKey key, NodeName name) {
         return new ObjectName(key.namespace(), name.value());
     }
 }

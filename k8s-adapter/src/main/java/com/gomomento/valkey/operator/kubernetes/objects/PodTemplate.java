@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
@@ -158,7 +158,7 @@ public final class PodTemplate {
                         Map.of("name", "valkey-bus", "containerPort", ServerConfig.BUS_PORT)));
         Resources resources = member.spec().server().resources();
         container.put("resources", resources(resources.cpu(), resources.memory()));
-container.putAll(probes(member.spec(), options));
+        container.putAll(probes(member.spec(), options));
         // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
         container.put("securityContext", containerSecurity());
@@ -182,17 +182,20 @@ container.putAll(probes(member.spec(), options));
     }
 
     /** A server with TLS logs a warning for each client that leaves without a handshake, but not on its bus. */
-private static Map<String, Object> probes(ClusterSpec spec, PodOptions options) {
-    boolean tls = spec.endpoint().tls().isPresent();
-    boolean hasBus = !spec.reach().isStandalone();
-    Map<String, Object> socket = Map.of("port", tls && hasBus ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT);
-    Map<String, Object> probes = new TreeMap<>();
-    probes.put("readinessProbe", Map.of("tcpSocket", socket, "periodSeconds", tls && !hasBus ? 5 : 1));
-    options.livenessFailures().ifPresent(failures -> probes.put("livenessProbe", Map.of("tcpSocket", socket, "periodSeconds", 10, "failureThreshold", failures)));
-    return probes;
-}
+    private static Map<String, Object> probes(ClusterSpec spec, PodOptions options) {
+        boolean tls = spec.endpoint().tls().isPresent();
+        boolean hasBus = !spec.reach().isStandalone();
+        Map<String, Object> socket = Map.of("port", tls && hasBus ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT);
+        Map<String, Object> probes = new TreeMap<>();
+        probes.put("readinessProbe", Map.of("tcpSocket", socket, "periodSeconds", tls && !hasBus ? 5 : 1));
+        options.livenessFailures()
+                .ifPresent(failures -> probes.put(
+                        "livenessProbe",
+                        Map.of("tcpSocket", socket, "periodSeconds", 10, "failureThreshold", failures)));
+        return probes;
+    }
 
-private static List<Map<String, Object>> withTls(
+    private static List<Map<String, Object>> withTls(
             CreateMember member, List<Map<String, Object>> always, Map<String, Object> ofTls) {
         return Stream.concat(always.stream(), member.spec().endpoint().tls().map(_ -> ofTls).stream())
                 .toList();

@@ -94,7 +94,7 @@ public final class Readers {
             Optional<MountedCertificates> certificates) {}
 
     /** The {@code valkey.conf} in a ConfigMap, or what it tells applications. */
-public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManifests.Read> forClients) {}
+    public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManifests.Read> forClients) {}
 
     /**
      * A Service.
@@ -145,7 +145,8 @@ public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManife
                         .toArray(String[]::new));
             case POD, NODE -> object.tooLarge("");
             case SECRET -> object.tooLarge("data.");
-            case CONFIG, IMAGE, ROLE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE -> Optional.empty();
+            case CONFIG, IMAGE, ROLE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE ->
+                Optional.empty();
         };
         return field.map(sentence -> kind.kind() + " " + object.objectName().name() + ": " + sentence);
     }
@@ -221,7 +222,9 @@ public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManife
 
     public static ServiceSeen service(KubeObject object) {
         return new ServiceSeen(
-                OwnedObjects.isHeadlessService(object), object.at("spec").flag("publishNotReadyAddresses"), ClientManifests.service(object));
+                OwnedObjects.isHeadlessService(object),
+                object.at("spec").flag("publishNotReadyAddresses"),
+                ClientManifests.service(object));
     }
 
     public static Machine machine(KubeObject node) {

@@ -1,9 +1,8 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
@@ -16,6 +15,7 @@ import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -138,7 +138,8 @@ public final class ResourceDecoder {
                 "",
                 Endpoint.PLAIN.dnsDomain(),
                 new TreeMap<>(),
-                PodFields.options(spec), DeclarationDetails.NONE.withReach(ReachFields.of(spec)));
+                PodFields.options(spec),
+                DeclarationDetails.NONE.withReach(ReachFields.of(spec)));
     }
 
     /**
@@ -203,7 +204,8 @@ public final class ResourceDecoder {
                 status.integer("desiredNodes").orElse(0),
                 status.integer("slotsAssigned").orElse(0),
                 status.text("version"),
-                status.text("endpoint").orElse(""), StatusDetails.NONE.withExternal(ReachFields.address(status))));
+                status.text("endpoint").orElse(""),
+                StatusDetails.NONE.withExternal(ReachFields.address(status))));
     }
 
     private static ClusterStatus.Condition readCondition(Fields condition) {

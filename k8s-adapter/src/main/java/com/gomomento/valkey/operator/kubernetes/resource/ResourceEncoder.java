@@ -52,8 +52,19 @@ public final class ResourceEncoder {
         json.put("slotsAssigned", status.slotsAssigned());
         putOrNull(json, "version", status.version());
         json.put("endpoint", status.endpoint());
-        putOrNull(json, "external", status.details().external().map(outside -> Map.of("address", outside.address(), "endpoint", outside.endpoint(), "dnsRecord", outside.dnsRecord())));
-json.put("selector", selector(current));
+        putOrNull(
+                json,
+                "external",
+                status.details()
+                        .external()
+                        .map(outside -> Map.of(
+                                "address",
+                                outside.address(),
+                                "endpoint",
+                                outside.endpoint(),
+                                "dnsRecord",
+                                outside.dnsRecord())));
+        json.put("selector", selector(current));
         return json;
     }
 

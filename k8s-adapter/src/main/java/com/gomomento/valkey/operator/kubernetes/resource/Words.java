@@ -1,13 +1,13 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyAccess;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.util.Map;
@@ -21,8 +21,9 @@ final class Words {
     static final SortedMap<String, ClusterState> STATES = words(ClusterState.values(), ClusterState::word);
     static final SortedMap<String, Lifecycle> LIFECYCLES = words(Lifecycle.values(), Lifecycle::word);
     static final SortedMap<String, ClusterMode> MODES = words(ClusterMode.values(), ClusterMode::word);
-static final SortedMap<String, ServiceOptions.Type> SERVICE_TYPES = words(ServiceOptions.Type.values(), ServiceOptions.Type::word);
-static final SortedMap<String, Role> ROLES = words(Role.values(), Role::word);
+    static final SortedMap<String, ServiceOptions.Type> SERVICE_TYPES =
+            words(ServiceOptions.Type.values(), ServiceOptions.Type::word);
+    static final SortedMap<String, Role> ROLES = words(Role.values(), Role::word);
     static final SortedMap<String, KeyAccess> KEY_ACCESS = words(KeyAccess.values(), KeyAccess::word);
     static final SortedMap<String, Tls.ClientAuth> CLIENT_AUTH = words(Tls.ClientAuth.values(), Tls.ClientAuth::word);
 

@@ -116,7 +116,8 @@ public final class Watches implements AutoCloseable {
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
         Optional<ResourceKind> first = switch (kind) {
             case POD -> Optional.of(ResourceKind.NODE);
-            case NODE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> Optional.of(ResourceKind.CLUSTER);
+            case NODE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->
+                Optional.of(ResourceKind.CLUSTER);
             case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
         };
         try {
@@ -151,7 +152,8 @@ public final class Watches implements AutoCloseable {
     /** Does without Nodes and EndpointSlices if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
     private static void awaitList(ResourceKind kind, KindWatch<?> watch) throws InterruptedException {
         while (!watch.synced().await(100, TimeUnit.MILLISECONDS)) {
-            if ((kind == ResourceKind.MACHINE || kind == ResourceKind.ENDPOINT_SLICE) && watch.health().trouble().isPresent()) {
+            if ((kind == ResourceKind.MACHINE || kind == ResourceKind.ENDPOINT_SLICE)
+                    && watch.health().trouble().isPresent()) {
                 return;
             }
         }

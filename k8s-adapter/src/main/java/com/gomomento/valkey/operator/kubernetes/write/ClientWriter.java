@@ -1,21 +1,22 @@
 package com.gomomento.valkey.operator.kubernetes.write;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Set;
-import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import java.util.Optional;
-import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import java.util.Map;
+
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Writes the objects by which clients find a cluster, each only over the version that its plan has seen. */
 public final class ClientWriter {
@@ -32,17 +33,20 @@ public final class ClientWriter {
         ObjectName name = Names.forClients(owner.key(), action.object().suffix());
         return switch (action) {
             case ClientAction.Delete(ClientObject _, String uid) -> writer.delete(kind, name, uid, Map.of());
-            case ClientAction.Write(ClientObject object, Optional<String> version) when version.isPresent() -> change(owner, object, version.get(), kind, name);
-            case ClientAction.Write(ClientObject object, Optional<String> _) -> switch (writer.create(kind, owner, name, ClientManifests.manifest(owner, object, Optional.empty()))) {
-                case Creation.Made _ -> new ActionResult.Applied();
-                // It is in the mirror now, so the next plan can compare it.
-                case Creation.Existed _ -> new ActionResult.AlreadyDone();
-                case Creation.Failed(ActionResult result) -> result;
-            };
+            case ClientAction.Write(ClientObject object, Optional<String> version)
+            when version.isPresent() -> change(owner, object, version.get(), kind, name);
+            case ClientAction.Write(ClientObject object, Optional<String> _) ->
+                switch (writer.create(kind, owner, name, ClientManifests.manifest(owner, object, Optional.empty()))) {
+                    case Creation.Made _ -> new ActionResult.Applied();
+                    // It is in the mirror now, so the next plan can compare it.
+                    case Creation.Existed _ -> new ActionResult.AlreadyDone();
+                    case Creation.Failed(ActionResult result) -> result;
+                };
         };
     }
 
-    private ActionResult change(ClusterDeclaration owner, ClientObject object, String version, ResourceKind kind, ObjectName name) {
+    private ActionResult change(
+            ClusterDeclaration owner, ClientObject object, String version, ResourceKind kind, ObjectName name) {
         Optional<ClientObjects.Seen> before = atVersion(owner, object, version);
         if (before.isEmpty()) {
             return new ActionResult.AlreadyDone();
@@ -52,11 +56,15 @@ public final class ClientWriter {
         metadata.keySet().retainAll(Set.of("labels", "annotations"));
         metadata.put("resourceVersion", version);
         ActionResult result = writer.merge(kind, name, "", metadata, manifest);
-        boolean overtaken = result instanceof ActionResult.Rejected(String reason) && !reason.endsWith(OwnedWriter.UNDONE) && atVersion(owner, object, version).isEmpty();
+        boolean overtaken = result instanceof ActionResult.Rejected(String reason)
+                && !reason.endsWith(OwnedWriter.UNDONE)
+                && atVersion(owner, object, version).isEmpty();
         return overtaken ? new ActionResult.AlreadyDone() : result;
     }
 
     private Optional<ClientObjects.Seen> atVersion(ClusterDeclaration owner, ClientObject object, String version) {
-        return mirror.clientObjects(owner).like(object).filter(seen -> seen.version().equals(version));
+        return mirror.clientObjects(owner)
+                .like(object)
+                .filter(seen -> seen.version().equals(version));
     }
 }

@@ -33,7 +33,7 @@ public final class OwnedWriter {
     public static final String MANAGER = "?fieldManager=" + Markers.OPERATOR;
 
     static final String UNDONE = " did not keep the change; an admission webhook may have undone it";
-private static final int FORBIDDEN = 403;
+    private static final int FORBIDDEN = 403;
 
     /** The changed object would be invalid, for instance with two ports of the same name. */
     private static final int UNPROCESSABLE = 422;
@@ -332,8 +332,7 @@ private static final int FORBIDDEN = 403;
                 // The API server drops the fields that its schema lacks.
                 return new ActionResult.Rejected(OLD_CRDS);
             }
-            return new ActionResult.Rejected(kind.kind() + " " + name.name()
-                    + UNDONE);
+            return new ActionResult.Rejected(kind.kind() + " " + name.name() + UNDONE);
         }
         return before.equals(Optional.of(reply.body().resourceVersion()))
                 ? new ActionResult.AlreadyDone()

@@ -16,6 +16,8 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ExternalAddress;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +71,9 @@ class SchemaTest {
             1,
             16384,
             Optional.of("9.1.2"),
-            "a.b.svc.cluster.local:6379");
+            "a.b.svc.cluster.local:6379",
+            StatusDetails.NONE.withExternal(Optional.of(
+                    new ExternalAddress("203.0.113.7", "a.example.com:32000", "*.example.com A 203.0.113.7"))));
 
     @Test
     void hasOneFileAKind() throws IOException {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.harness.valkey;
 
 import com.gomomento.valkey.operator.core.model.AclUser;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
@@ -37,6 +39,7 @@ public final class ValkeyServers implements AutoCloseable {
     private final Credentials credentials = new Credentials(secret("operator"), secret("replication"));
     private final List<AclUser> users = new ArrayList<>();
     private final List<String> directives = new ArrayList<>();
+    private ClusterMode mode = ClusterMode.CLUSTER;
     private final List<ValkeyServer> started = new ArrayList<>();
     private final Thread atExit = new Thread(this::endAll, "end-valkey-servers");
 
@@ -76,6 +79,13 @@ public final class ValkeyServers implements AutoCloseable {
         return this;
     }
 
+    /** Servers that are started from now on are standalone, and start as the operator starts them. */
+    public ValkeyServers standalone() {
+        mode = ClusterMode.STANDALONE;
+        directives.addAll(List.of("cluster-enabled no", "replicaof 127.0.0.1 1", "repl-ping-replica-period 1"));
+        return this;
+    }
+
     /** Passwords of the internal users on these servers. */
     public Credentials credentials() {
         return credentials;
@@ -109,7 +119,7 @@ public final class ValkeyServers implements AutoCloseable {
     private ValkeyServer launch(Release release, String name, String ip) {
         try {
             Path own = Files.createDirectory(folder.resolve(name));
-            AclFile access = AccessFile.render(users, credentials);
+            AclFile access = AccessFile.render(AccessFile.clients(users), credentials, Optional.empty(), mode);
             Files.writeString(own.resolve("users.acl"), access.users());
             Files.writeString(own.resolve("replication.conf"), access.replication());
             Files.write(own.resolve("valkey.conf"), configuration(own, ip));

@@ -83,7 +83,7 @@ final class ApiContent {
             case Content.ServerConfig _ -> new Content.ServerConfig(text(value));
             case Content.Access _ -> new Content.Access(new AclFile(text(value), "replication"));
             case Content.DisruptionBudget _ -> new Content.DisruptionBudget(value);
-            case Content.Credentials _, Content.Config _, Content.Image _ ->
+            case Content.Credentials _, Content.Config _, Content.Image _, Content.ForClients _ ->
                 throw new IllegalArgumentException(before + " is not compared");
         };
     }
@@ -195,7 +195,7 @@ final class ApiContent {
             case Content.ServerConfig(String file) -> file;
             case Content.Access(AclFile file) -> file.users();
             case Content.DisruptionBudget(int least) -> "minAvailable=" + least;
-            case Content.Credentials _, Content.Config _, Content.Image _ ->
+            case Content.Credentials _, Content.Config _, Content.Image _, Content.ForClients _ ->
                 throw new IllegalArgumentException(content + " is not compared");
         };
     }

@@ -162,4 +162,33 @@ class LostMachineIT {
                 .filter(pod -> machine.equals(pod.getSpec().getNodeName()))
                 .toList();
     }
+
+    /** Nobody tells a standalone primary that it was replaced, and its kubelet can't end it. */
+    @Test
+    void aStandalonePrimaryWakesUpOnAMachineThatHangs(Scenario scenario) throws IOException {
+        Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 1);
+        jobs.store("before");
+        Pod hanging = jobs.primary();
+        String machine = hanging.getSpec().getNodeName();
+        Machines machines = scenario.bench().machines();
+
+        machines.freezeKubelet(machine);
+        try {
+            scenario.faults().freeze(hanging);
+            jobs.awaitHeirOf(hanging);
+            scenario.faults().thaw(hanging);
+            Patience.until(
+                    HEALING,
+                    "the old primary to be stopped",
+                    () -> !jobs.door().opens(hanging.getStatus().getPodIP()));
+            assertThat(jobs.behind("primary"))
+                    .doesNotContain(hanging.getMetadata().getName());
+        } finally {
+            machines.thawKubelet(machine);
+        }
+
+        jobs.replaced(Set.of(hanging.getMetadata().getName()));
+        jobs.awaitKey("replicas", "before");
+        assertThat(jobs.call(jobs.host("replicas"), "GET", "heir")).isEqualTo(new Reply.Text("yes"));
+    }
 }

@@ -1,17 +1,18 @@
 package com.gomomento.valkey.operator.valkey.command;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.valkey.read.StandaloneReader;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.util.SortedMap;
+
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.read.StandaloneReader;
+import com.gomomento.valkey.operator.valkey.wire.Connections;
+import com.gomomento.valkey.operator.valkey.wire.FanOut;
+import com.gomomento.valkey.operator.valkey.wire.Limits;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
 import java.util.List;
-import com.gomomento.valkey.operator.valkey.wire.Limits;
-import com.gomomento.valkey.operator.valkey.wire.FanOut;
-import com.gomomento.valkey.operator.valkey.wire.Connections;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Reads and changes servers that run with {@code cluster-enabled no}. */
 public final class StandaloneServers implements StandalonePort {
@@ -27,7 +28,10 @@ public final class StandaloneServers implements StandalonePort {
 
     @Override
     public SortedMap<NodeName, StandaloneReport> observe(List<Target> targets) {
-        List<StandaloneReport> reports = fanOut.all(targets, limits.longestObservation(), this::observe,
+        List<StandaloneReport> reports = fanOut.all(
+                targets,
+                limits.longestObservation(),
+                this::observe,
                 (_, failure) -> new StandaloneReport.Silence(new Unreachable(Unreachable.Reason.OTHER, failure)));
         SortedMap<NodeName, StandaloneReport> byName = new TreeMap<>();
         for (int i = 0; i < targets.size(); i++) {
@@ -38,12 +42,15 @@ public final class StandaloneServers implements StandalonePort {
 
     private StandaloneReport observe(Target target) {
         try {
-            return StandaloneReader.read(connections.ask(target, StandaloneReader.questions(target.directives())), target.directives());
+            return StandaloneReader.read(
+                    connections.ask(target, StandaloneReader.questions(target.directives())), target.directives());
         } catch (NoAnswer e) {
             return new StandaloneReport.Silence(e.report());
         }
     }
 
     @Override
-    public Session open(Target server) { return new StandaloneSession(connections, server, limits); }
+    public Session open(Target server) {
+        return new StandaloneSession(connections, server, limits);
+    }
 }

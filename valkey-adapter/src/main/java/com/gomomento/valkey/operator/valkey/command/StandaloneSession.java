@@ -1,29 +1,31 @@
 package com.gomomento.valkey.operator.valkey.command;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.valkey.read.StandaloneReader;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.valkey.wire.SocketProbe;
-import java.util.Set;
-import com.gomomento.valkey.operator.valkey.wire.RespSocket;
-import com.gomomento.valkey.operator.valkey.read.ReportReader;
-import com.gomomento.valkey.operator.valkey.wire.Reply;
-import java.util.Optional;
-import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
-import java.util.Map;
-import java.util.List;
-import com.gomomento.valkey.operator.valkey.wire.Limits;
+
 import com.gomomento.valkey.operator.core.model.InternalUsers;
-import java.time.Duration;
-import com.gomomento.valkey.operator.valkey.wire.Connections;
-import com.gomomento.valkey.operator.valkey.wire.AdminConnection;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.read.ReportReader;
+import com.gomomento.valkey.operator.valkey.read.StandaloneReader;
+import com.gomomento.valkey.operator.valkey.wire.AdminConnection;
+import com.gomomento.valkey.operator.valkey.wire.Connections;
+import com.gomomento.valkey.operator.valkey.wire.Limits;
+import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
+import com.gomomento.valkey.operator.valkey.wire.Reply;
+import com.gomomento.valkey.operator.valkey.wire.RespSocket;
+import com.gomomento.valkey.operator.valkey.wire.SocketProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The commands for one standalone server. They all take the connection on which the first look was answered. */
 final class StandaloneSession implements StandalonePort.Session {
-    private static final List<String> CLOSE_OTHERS = List.of("CLIENT", "KILL", "USER", InternalUsers.OPERATOR, "SKIPME", "yes");
+    private static final List<String> CLOSE_OTHERS =
+            List.of("CLIENT", "KILL", "USER", InternalUsers.OPERATOR, "SKIPME", "yes");
 
     /** A server that has taken the command ends without an answer. With much memory that takes a while, and nobody needs to wait for it. */
     private static final Duration ENDING = Duration.ofMillis(50);
@@ -62,13 +64,24 @@ final class StandaloneSession implements StandalonePort.Session {
     }
 
     @Override
-    public ActionResult lead(String note) { return changeRole(note, List.of("REPLICAOF", "NO", "ONE")); }
+    public ActionResult lead(String note) {
+        return changeRole(note, List.of("REPLICAOF", "NO", "ONE"));
+    }
 
     @Override
-    public ActionResult follow(String ip, int port, String note) { return changeRole(note, List.of("REPLICAOF", ip, Integer.toString(port))); }
+    public ActionResult follow(String ip, int port, String note) {
+        return changeRole(note, List.of("REPLICAOF", ip, Integer.toString(port)));
+    }
 
     private ActionResult changeRole(String note, List<String> replicaof) {
-        return tell(List.of(List.of("MULTI"), CLOSE_OTHERS, ReportReader.configSet(Map.of(StandaloneReader.NOTE, note)), replicaof, List.of("EXEC")), limits.command());
+        return tell(
+                List.of(
+                        List.of("MULTI"),
+                        CLOSE_OTHERS,
+                        ReportReader.configSet(Map.of(StandaloneReader.NOTE, note)),
+                        replicaof,
+                        List.of("EXEC")),
+                limits.command());
     }
 
     @Override
@@ -82,36 +95,56 @@ final class StandaloneSession implements StandalonePort.Session {
 
     @Override
     public ActionResult pause(Duration limit) {
-        return tell(List.of(pauseFor(limit)), limits.command()); }
+        return tell(List.of(pauseFor(limit)), limits.command());
+    }
 
-private static List<String> pauseFor(Duration limit) { return List.of("CLIENT", "PAUSE", Long.toString(limit.toMillis()), "WRITE"); }
-
-    @Override
-    public void resume() { tell(List.of(List.of("CLIENT", "UNPAUSE")), limits.command()); }
-
-    @Override
-    public ActionResult beginShutdown() { return SocketProbe.sendOnly(shutdown, List.of("SHUTDOWN", "NOSAVE"), limits.observe()); }
+    private static List<String> pauseFor(Duration limit) {
+        return List.of("CLIENT", "PAUSE", Long.toString(limit.toMillis()), "WRITE");
+    }
 
     @Override
-    public boolean awaitEnd() { return shutdown.isClosedByServer(limits.command()); }
+    public void resume() {
+        tell(List.of(List.of("CLIENT", "UNPAUSE")), limits.command());
+    }
+
+    @Override
+    public ActionResult beginShutdown() {
+        return SocketProbe.sendOnly(shutdown, List.of("SHUTDOWN", "NOSAVE"), limits.observe());
+    }
+
+    @Override
+    public boolean awaitEnd() {
+        return shutdown.isClosedByServer(limits.command());
+    }
 
     /**
- * A server that is shutting down ignores {@code NOW}, so that is called off first. It reads all three commands at once, and the pause
- * keeps clients from writing between them in any case.
- */
-@Override
-public void shutdownNow() {
-    tell(List.of(pauseFor(Duration.ofMinutes(1)), List.of("SHUTDOWN", "ABORT"), List.of("SHUTDOWN", "NOSAVE", "NOW")), ENDING);
-}
+     * A server that is shutting down ignores {@code NOW}, so that is called off first. It reads all three commands at once, and the pause
+     * keeps clients from writing between them in any case.
+     */
+    @Override
+    public void shutdownNow() {
+        tell(
+                List.of(
+                        pauseFor(Duration.ofMinutes(1)),
+                        List.of("SHUTDOWN", "ABORT"),
+                        List.of("SHUTDOWN", "NOSAVE", "NOW")),
+                ENDING);
+    }
 
     @Override
-    public void close() { shutdown.close(); }
+    public void close() {
+        shutdown.close();
+    }
 
     private ActionResult tell(List<List<String>> commands, Duration limit) {
         try {
             return ask(commands, limit).stream()
-                    .flatMap(reply -> reply instanceof Reply.Items(List<Reply> ofTransaction) ? ofTransaction.stream() : Stream.of(reply))
-                    .<ActionResult>flatMap(reply -> reply instanceof Reply.Refusal(String words) ? Stream.of(new ActionResult.Rejected(words)) : Stream.empty())
+                    .flatMap(reply -> reply instanceof Reply.Items(List<Reply> ofTransaction)
+                            ? ofTransaction.stream()
+                            : Stream.of(reply))
+                    .<ActionResult>flatMap(reply -> reply instanceof Reply.Refusal(String words)
+                            ? Stream.of(new ActionResult.Rejected(words))
+                            : Stream.empty())
                     .findFirst()
                     .orElse(new ActionResult.Applied());
         } catch (NoAnswer e) {
@@ -120,6 +153,8 @@ public void shutdownNow() {
     }
 
     private List<Reply> ask(List<List<String>> commands, Duration limit) throws NoAnswer {
-        return connection.orElseThrow(() -> new IllegalStateException("a command came before a look at the server")).ask(commands, limit);
+        return connection
+                .orElseThrow(() -> new IllegalStateException("a command came before a look at the server"))
+                .ask(commands, limit);
     }
 }

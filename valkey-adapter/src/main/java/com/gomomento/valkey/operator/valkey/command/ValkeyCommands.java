@@ -264,26 +264,28 @@ public final class ValkeyCommands {
     }
 
     private ActionResult setDirectives(Seen seen, ValkeyAction.SetDirectives action) {
-    try {
-        return told(ask(seen, setAndGet(action.changes()), StandardCharsets.UTF_8));
-    } catch (NoAnswer e) {
-        return new Unknown(e.sentence());
+        try {
+            return told(ask(seen, setAndGet(action.changes()), StandardCharsets.UTF_8));
+        } catch (NoAnswer e) {
+            return new Unknown(e.sentence());
+        }
     }
-}
 
-/** Sets directives and reads them back in the same round trip, so that no other client can change them in between. */
-static List<List<String>> setAndGet(SortedMap<String, String> directives) {
-    return List.of(ReportReader.configSet(directives), ReportReader.configGet(directives.keySet()));
-}
-
-/** Reads the replies to {@link #setAndGet}. */
-static ActionResult told(List<Reply> replies) {
-    try {
-        return replies.getFirst() instanceof Reply.Refusal(String words) ? new Rejected(words) : new Told(ReportReader.directives(replies.getLast()));
-    } catch (MalformedReply e) {
-        return new Unknown(e.sentence());
+    /** Sets directives and reads them back in the same round trip, so that no other client can change them in between. */
+    static List<List<String>> setAndGet(SortedMap<String, String> directives) {
+        return List.of(ReportReader.configSet(directives), ReportReader.configGet(directives.keySet()));
     }
-}
+
+    /** Reads the replies to {@link #setAndGet}. */
+    static ActionResult told(List<Reply> replies) {
+        try {
+            return replies.getFirst() instanceof Reply.Refusal(String words)
+                    ? new Rejected(words)
+                    : new Told(ReportReader.directives(replies.getLast()));
+        } catch (MalformedReply e) {
+            return new Unknown(e.sentence());
+        }
+    }
 
     private ActionResult close(Seen seen, CloseSlots action) {
         List<List<String>> commands = action.closable(seen.now().self().openSlots()).stream()

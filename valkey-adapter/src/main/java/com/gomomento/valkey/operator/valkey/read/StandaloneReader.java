@@ -1,22 +1,23 @@
 package com.gomomento.valkey.operator.valkey.read;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
-import java.util.TreeSet;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import java.util.SortedMap;
-import java.util.Set;
-import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.valkey.wire.Reply;
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
-import java.util.regex.Pattern;
-import java.util.OptionalLong;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.model.NodeId;
-import java.util.regex.Matcher;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
+
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.ReplicationOffset;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import com.gomomento.valkey.operator.valkey.wire.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Asks a server that runs with {@code cluster-enabled no}, and turns its answers into a report. */
 public final class StandaloneReader {
@@ -24,7 +25,8 @@ public final class StandaloneReader {
     public static final String NOTE = "cluster-announce-human-nodename";
 
     private static final String PING_PERIOD = "repl-ping-replica-period";
-    private static final Pattern REPLICA = Pattern.compile("ip=([^,]{1,64}),port=\\d+,state=(\\w+),offset=-?\\d+,lag=(-?\\d{1,18})");
+    private static final Pattern REPLICA =
+            Pattern.compile("ip=([^,]{1,64}),port=\\d+,state=(\\w+),offset=-?\\d+,lag=(-?\\d{1,18})");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40}");
     private static final long OUT_OF_TOUCH = StandaloneReport.Answer.OUT_OF_TOUCH.toSeconds();
 
@@ -52,7 +54,9 @@ public final class StandaloneReader {
         }
         try {
             if (!(replies.getFirst() instanceof Reply.Text(String text))) {
-                throw new MalformedReply("the server sent an array instead of a text", replies.getFirst().toString());
+                throw new MalformedReply(
+                        "the server sent an array instead of a text",
+                        replies.getFirst().toString());
             }
             InfoText info = InfoText.parse("INFO", text);
             return info.count("loading") != 0
@@ -63,9 +67,12 @@ public final class StandaloneReader {
         }
     }
 
-    private static StandaloneReport silence(Unreachable.Reason reason, String detail) { return new StandaloneReport.Silence(new Unreachable(reason, detail)); }
+    private static StandaloneReport silence(Unreachable.Reason reason, String detail) {
+        return new StandaloneReport.Silence(new Unreachable(reason, detail));
+    }
 
-    private static StandaloneReport answer(InfoText info, SortedMap<String, String> directives, Set<String> asked) throws MalformedReply {
+    private static StandaloneReport answer(InfoText info, SortedMap<String, String> directives, Set<String> asked)
+            throws MalformedReply {
         boolean replica = ReportReader.role(info) == Role.REPLICA;
         String note = directives.getOrDefault(NOTE, "");
         String period = directives.getOrDefault(PING_PERIOD, "");
@@ -74,7 +81,9 @@ public final class StandaloneReader {
         return new StandaloneReport.Answer(
                 new NodeId(id(info, "run_id")),
                 info.text("valkey_version"),
-                replica ? Optional.of(link(info, Check.isDigits(period, 10) ? Long.parseLong(period) : 1)) : Optional.empty(),
+                replica
+                        ? Optional.of(link(info, Check.isDigits(period, 10) ? Long.parseLong(period) : 1))
+                        : Optional.empty(),
                 new ReplicationOffset(info.count(replica ? "slave_repl_offset" : "master_repl_offset")),
                 id(info, "master_replid"),
                 replicas(info),
@@ -97,7 +106,9 @@ public final class StandaloneReader {
     private static NodeReport.ReplicaLink link(InfoText info, long pingSeconds) throws MalformedReply {
         NodeReport.ReplicaLink link = ReportReader.link(info);
         long quiet = link.up() ? info.age("master_last_io_seconds_ago") : 0;
-        return quiet >= OUT_OF_TOUCH + pingSeconds ? new NodeReport.ReplicaLink(false, false, OptionalLong.of(quiet), link.primaryHost()) : link;
+        return quiet >= OUT_OF_TOUCH + pingSeconds
+                ? new NodeReport.ReplicaLink(false, false, OptionalLong.of(quiet), link.primaryHost())
+                : link;
     }
 
     private static Set<String> replicas(InfoText info) {
@@ -106,7 +117,8 @@ public final class StandaloneReader {
                 .takeWhile(Optional::isPresent)
                 .map(line -> REPLICA.matcher(line.orElseThrow()))
                 .filter(Matcher::lookingAt)
-                .filter(replica -> !replica.group(2).equals("online") || Long.parseLong(replica.group(3)) <= OUT_OF_TOUCH)
+                .filter(replica ->
+                        !replica.group(2).equals("online") || Long.parseLong(replica.group(3)) <= OUT_OF_TOUCH)
                 .map(replica -> replica.group(1))
                 .collect(Collectors.toSet());
     }

@@ -1,8 +1,7 @@
 package com.gomomento.valkey.operator.valkey.wire;
-import java.util.List;
-import com.gomomento.valkey.operator.core.model.InternalUsers;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
@@ -12,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,9 +34,9 @@ public final class Identity {
     private static final byte[] SIGNATURE = ascii("RCmb");
 
     private static final String RUN_ID = "run_id:";
-private static final int LINES_BEFORE_RUN_ID = 100;
+    private static final int LINES_BEFORE_RUN_ID = 100;
 
-private Identity() {}
+    private Identity() {}
 
     /**
      * Returns why the password must not be sent to a target; empty if it may. With TLS the certificate decides instead.
@@ -48,9 +48,9 @@ private Identity() {}
             return Optional.empty();
         }
         if (target.mode() == ClusterMode.STANDALONE) {
-    return standaloneStranger(target, target.mustBe().get(), limit);
-}
-// A firewall may close the bus to the operator. So only the port for clients tells whether a server is gone or
+            return standaloneStranger(target, target.mustBe().get(), limit);
+        }
+        // A firewall may close the bus to the operator. So only the port for clients tells whether a server is gone or
         // hangs.
         return silence(target, limit).or(() -> stranger(target, target.mustBe().get(), limit));
     }
@@ -79,9 +79,7 @@ private Identity() {}
                 head[i] = (byte) socket.read(end);
             }
             byte[] named = Arrays.copyOfRange(head, ID_FROM, ID_TO);
-            return Arrays.equals(named, ascii(expected.value()))
-                    ? Optional.empty()
-                    : another(target);
+            return Arrays.equals(named, ascii(expected.value())) ? Optional.empty() : another(target);
         } catch (IOException e) {
             return Optional.of(new Unreachable(
                     Reason.COMPLAINS,
@@ -91,29 +89,38 @@ private Identity() {}
     }
 
     private static Optional<Unreachable> standaloneStranger(Target target, NodeId expected, Duration limit) {
-    long end = System.nanoTime() + limit.toNanos();
-    RespSocket socket = new RespSocket(target);
-    try (socket) {
-        socket.connect(target.port(), limit);
-        socket.send(List.of(List.of("AUTH", InternalUsers.IDENTITY, InternalUsers.identityPassword(target.password()).reveal()), List.of("INFO", "server")));
-        String line = socket.line(end);
-        for (int i = 0; i < LINES_BEFORE_RUN_ID && !line.startsWith("-") && !line.startsWith(RUN_ID); i++) {
-            line = socket.line(end);
+        long end = System.nanoTime() + limit.toNanos();
+        RespSocket socket = new RespSocket(target);
+        try (socket) {
+            socket.connect(target.port(), limit);
+            socket.send(List.of(
+                    List.of(
+                            "AUTH",
+                            InternalUsers.IDENTITY,
+                            InternalUsers.identityPassword(target.password()).reveal()),
+                    List.of("INFO", "server")));
+            String line = socket.line(end);
+            for (int i = 0; i < LINES_BEFORE_RUN_ID && !line.startsWith("-") && !line.startsWith(RUN_ID); i++) {
+                line = socket.line(end);
+            }
+            if (line.startsWith("-") && SocketProbe.complaint(line) != Reason.AUTHENTICATION) {
+                return Optional.of(new Unreachable(
+                        SocketProbe.complaint(line),
+                        "the server at " + target.ip() + " does not name its id, so the operator does not log in"));
+            }
+            return line.equals(RUN_ID + expected) ? Optional.empty() : another(target);
+        } catch (IOException e) {
+            return Optional.of(SocketProbe.failure(e, socket.wasAccepted(), limit));
         }
-        if (line.startsWith("-") && SocketProbe.complaint(line) != Reason.AUTHENTICATION) {
-            return Optional.of(new Unreachable(SocketProbe.complaint(line), "the server at " + target.ip() + " does not name its id, so the operator does not log in"));
-        }
-        return line.equals(RUN_ID + expected) ? Optional.empty() : another(target);
-    } catch (IOException e) {
-        return Optional.of(SocketProbe.failure(e, socket.wasAccepted(), limit));
     }
-}
 
-private static Optional<Unreachable> another(Target target) {
-    return Optional.of(new Unreachable(Reason.AUTHENTICATION, "another server has the address " + target.ip() + ", so the operator does not log in"));
-}
+    private static Optional<Unreachable> another(Target target) {
+        return Optional.of(new Unreachable(
+                Reason.AUTHENTICATION,
+                "another server has the address " + target.ip() + ", so the operator does not log in"));
+    }
 
-/** A PING is the message of type 0. All that it could say about its sender stays zero. */
+    /** A PING is the message of type 0. All that it could say about its sender stays zero. */
     private static byte[] ping() {
         return ByteBuffer.allocate(MESSAGE_BYTES)
                 .put(SIGNATURE)

@@ -87,16 +87,16 @@ public final class RespSocket implements AutoCloseable {
     }
 
     /** Waits for the next byte. Returns true if the server closes the connection instead. A reset does not count, because it may come from the network. */
-public boolean isClosedByServer(Duration limit) {
-    try {
-        waitAtMost(limit);
-        return channel.getInputStream().read() < 0;
-    } catch (IOException e) {
-        return false;
+    public boolean isClosedByServer(Duration limit) {
+        try {
+            waitAtMost(limit);
+            return channel.getInputStream().read() < 0;
+        } catch (IOException e) {
+            return false;
+        }
     }
-}
 
-/** Sets the limit for each read from {@link #channel}. */
+    /** Sets the limit for each read from {@link #channel}. */
     public void waitAtMost(Duration limit) throws IOException {
         wire.setSoTimeout(millis(limit));
     }

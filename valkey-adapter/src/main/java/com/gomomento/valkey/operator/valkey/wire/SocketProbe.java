@@ -74,25 +74,25 @@ public final class SocketProbe {
     }
 
     /** Logs in on a new socket and sends one command, without waiting for its answer. The caller closes the socket. */
-public static ActionResult sendOnly(RespSocket socket, List<String> command, Duration limit) {
-    try {
-        socket.dial(limit);
-        socket.send(List.of(socket.login(InternalUsers.OPERATOR)));
-        if (!socket.line(System.nanoTime() + limit.toNanos()).startsWith("+")) {
-            return new ActionResult.Rejected("the server refused a second connection");
+    public static ActionResult sendOnly(RespSocket socket, List<String> command, Duration limit) {
+        try {
+            socket.dial(limit);
+            socket.send(List.of(socket.login(InternalUsers.OPERATOR)));
+            if (!socket.line(System.nanoTime() + limit.toNanos()).startsWith("+")) {
+                return new ActionResult.Rejected("the server refused a second connection");
+            }
+        } catch (IOException e) {
+            return new ActionResult.Rejected("connecting failed: " + e.getMessage());
         }
-    } catch (IOException e) {
-        return new ActionResult.Rejected("connecting failed: " + e.getMessage());
+        try {
+            socket.send(List.of(command));
+            return new ActionResult.Applied();
+        } catch (IOException e) {
+            return new ActionResult.Unknown(String.valueOf(e.getMessage()));
+        }
     }
-    try {
-        socket.send(List.of(command));
-        return new ActionResult.Applied();
-    } catch (IOException e) {
-        return new ActionResult.Unknown(String.valueOf(e.getMessage()));
-    }
-}
 
-/**
+    /**
      * Says why connecting failed.
      *
      * @param accepted whether the server's kernel took the connection, which it does even if the process hangs

@@ -1,19 +1,20 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import java.util.Optional;
+
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.plan.member.Member;
-import java.util.Map;
-import java.util.function.Function;
-import java.time.Duration;
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Gap: a server tells clients another name or port than the external Service notes for it.
@@ -37,7 +38,8 @@ public final class AnnounceRule implements Rule {
         if (service.isEmpty()) {
             return;
         }
-        Function<Member, Map<String, String>> wanted = service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
+        Function<Member, Map<String, String>> wanted =
+                service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
         for (Member member : situation.live()) {
             SortedMap<String, String> changes = changes(member, wanted.apply(member));
             if (!changes.isEmpty()) {
@@ -53,8 +55,11 @@ public final class AnnounceRule implements Rule {
     /** True if every server sends clients to where it would without an external Service. */
     static boolean isWithdrawn(Situation situation) {
         Function<Member, Map<String, String>> inside = inside(situation);
-        return !isOutsideNameKnown(situation) && situation.members().values().stream()
-                .allMatch(member -> member.live() ? changes(member, inside.apply(member)).isEmpty() : !member.silent());
+        return !isOutsideNameKnown(situation)
+                && situation.members().values().stream()
+                        .allMatch(member -> member.live()
+                                ? changes(member, inside.apply(member)).isEmpty()
+                                : !member.silent());
     }
 
     private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
@@ -63,7 +68,13 @@ public final class AnnounceRule implements Rule {
                 .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
         return member -> Optional.ofNullable(ports.get(member.name()))
                 .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))
-                .map(port -> Map.of(Announcement.TYPE, BY_NAME, Announcement.HOSTNAME, member.name() + "." + service.announced(), portDirective(situation), port.toString()))
+                .map(port -> Map.of(
+                        Announcement.TYPE,
+                        BY_NAME,
+                        Announcement.HOSTNAME,
+                        member.name() + "." + service.announced(),
+                        portDirective(situation),
+                        port.toString()))
                 .orElse(Map.of(Announcement.TYPE, BY_NAME));
     }
 
@@ -71,7 +82,11 @@ public final class AnnounceRule implements Rule {
         boolean byName = situation.spec().endpoint().tls().isPresent();
         boolean keepsType = byName || isOutsideNameKnown(situation);
         return member -> {
-            Map<String, String> wanted = new TreeMap<>(Map.of(Announcement.HOSTNAME, member.name() + "." + situation.spec().endpointHost(), portDirective(situation), "0"));
+            Map<String, String> wanted = new TreeMap<>(Map.of(
+                    Announcement.HOSTNAME,
+                    member.name() + "." + situation.spec().endpointHost(),
+                    portDirective(situation),
+                    "0"));
             if (!keepsType) {
                 wanted.put(Announcement.TYPE, "ip");
             }
@@ -91,12 +106,16 @@ public final class AnnounceRule implements Rule {
         return situation.spec().endpoint().tls().isPresent() ? Announcement.TLS_PORT : Announcement.PORT;
     }
 
-    private static SortedMap<String, String> told(Member member) { return member.answer().orElseThrow().directives(); }
+    private static SortedMap<String, String> told(Member member) {
+        return member.answer().orElseThrow().directives();
+    }
 
     /** A server that does not report a directive does not know it. */
     private static SortedMap<String, String> changes(Member member, Map<String, String> wanted) {
         SortedMap<String, String> changes = new TreeMap<>(wanted);
-        changes.entrySet().removeIf(change -> change.getValue().equals(told(member).getOrDefault(change.getKey(), change.getValue())));
+        changes.entrySet()
+                .removeIf(change ->
+                        change.getValue().equals(told(member).getOrDefault(change.getKey(), change.getValue())));
         return changes;
     }
 }

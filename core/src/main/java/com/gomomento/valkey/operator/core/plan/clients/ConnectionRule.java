@@ -1,16 +1,17 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import java.util.Map;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
-import com.gomomento.valkey.operator.core.model.Endpoint;
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
+
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Endpoint;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Gap: the ConfigMap that tells applications how to connect is missing or differs.
@@ -30,7 +31,8 @@ public final class ConnectionRule implements Rule {
         Endpoint endpoint = situation.spec().endpoint();
         ClusterKey key = situation.spec().key();
         boolean tls = endpoint.tls().isPresent();
-        if (view.details().clientObjects().isEmpty() || (tls && view.certificates().isEmpty())) {
+        if (view.details().clientObjects().isEmpty()
+                || (tls && view.certificates().isEmpty())) {
             return;
         }
         SortedMap<String, String> data = new TreeMap<>(Map.of(
@@ -43,10 +45,13 @@ public final class ConnectionRule implements Rule {
             data.put("VALKEY_READ_HOST", endpoint.host(key, ServiceName.REPLICAS));
             data.put("VALKEY_READ_URL", url(endpoint.host(key, ServiceName.REPLICAS), tls));
         }
-        view.certificates().ifPresent(files -> data.put("ca.crt", files.offered().authorities()));
+        view.certificates()
+                .ifPresent(files -> data.put("ca.crt", files.offered().authorities()));
         Wishes.write(new ClientObject.Connection(data), situation).ifPresent(draft::actIfAllowed);
     }
 
     /** Every client library knows these schemes, and only some know {@code valkey://}. */
-    private static String url(String host, boolean tls) { return (tls ? "rediss://" : "redis://") + host + ":" + ServerConfig.CLIENT_PORT; }
+    private static String url(String host, boolean tls) {
+        return (tls ? "rediss://" : "redis://") + host + ":" + ServerConfig.CLIENT_PORT;
+    }
 }

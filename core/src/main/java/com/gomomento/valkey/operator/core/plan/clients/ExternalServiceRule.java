@@ -1,18 +1,19 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.Reason;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.plan.member.Member;
-import java.util.List;
+
 import com.gomomento.valkey.operator.core.model.External;
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Gap: the Service for clients outside of Kubernetes differs from {@code spec.external}, or a pod has no port of it.
@@ -41,7 +42,15 @@ public final class ExternalServiceRule implements Rule {
         } else if (Wishes.mayHave(external.get().service(), NAME, situation, draft)) {
             PodPorts ports = new PodPorts(situation);
             String announced = announced(external.get(), present, situation, draft);
-            Wishes.ensure(NAME, new ClientObject.Service(NAME, external.get().service(), ports.all(external.get().firstPort()), announced), situation, draft);
+            Wishes.ensure(
+                    NAME,
+                    new ClientObject.Service(
+                            NAME,
+                            external.get().service(),
+                            ports.all(external.get().firstPort()),
+                            announced),
+                    situation,
+                    draft);
             lead(ports, situation, draft);
         }
     }
@@ -49,44 +58,57 @@ public final class ExternalServiceRule implements Rule {
     private static void lead(PodPorts ports, Situation situation, Draft draft) {
         ports.wanted().forEach(slice -> Wishes.ensure(NAME, slice, situation, draft));
         Stream<Member> joined = situation.members().values().stream()
-                .filter(member -> member.live() ? member.ownsSlots() || member.follows().isPresent()
+                .filter(member -> member.live()
+                        ? member.ownsSlots() || member.follows().isPresent()
                         : member.silent() && member.vouchedFor() && Wishes.isListed(member, NAME, situation));
         Wishes.ensure(NAME, Wishes.slice(NAME, ClientObject.Service.CLIENT_PORT, joined), situation, draft);
     }
 
-    private static String announced(External external, Optional<ClientObject.Service> present, Situation situation, Draft draft) {
+    private static String announced(
+            External external, Optional<ClientObject.Service> present, Situation situation, Draft draft) {
         String wanted = external.announce() ? external.domain() : "";
         String now = present.map(ClientObject.Service::announced).orElse("");
-        Optional<String> obstacle = wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : obstacle(external, situation);
-        obstacle.ifPresent(_ -> draft.because(Reason.Kind.PROGRESS, "the pods tell clients their names below " + wanted, obstacle));
+        Optional<String> obstacle =
+                wanted.isEmpty() || wanted.equals(now) ? Optional.empty() : obstacle(external, situation);
+        obstacle.ifPresent(_ ->
+                draft.because(Reason.Kind.PROGRESS, "the pods tell clients their names below " + wanted, obstacle));
         return obstacle.isPresent() ? now : wanted;
     }
 
     /** Clients inside Kubernetes are told the new names, too. So these must work before any server announces them. */
     private static Optional<String> obstacle(External external, Situation situation) {
-        if (external.service().type() == ServiceOptions.Type.LOAD_BALANCER && Wishes.seen(situation).address(NAME).isEmpty()) {
-            return Optional.of("the load balancer of the Service " + NAME.of(situation.spec().key()) + " has an address");
+        if (external.service().type() == ServiceOptions.Type.LOAD_BALANCER
+                && Wishes.seen(situation).address(NAME).isEmpty()) {
+            return Optional.of("the load balancer of the Service "
+                    + NAME.of(situation.spec().key()) + " has an address");
         }
         if (!situation.cluster().access().reasons().isEmpty()) {
             return Optional.of("users and certificates are in force");
         }
         return situation.live().stream()
-                .filter(member -> member.version().filter(version -> version.major() < 9).isPresent())
+                .filter(member ->
+                        member.version().filter(version -> version.major() < 9).isPresent())
                 .findFirst()
                 .map(member -> "pod " + member.name() + " has been replaced by one with Valkey 9");
     }
 
     private static void close(Optional<ClientObject.Service> present, Situation situation, Draft draft) {
         ClientObjects seen = Wishes.seen(situation);
-        List<ClientObject> objects = present.<List<ClientObject>>map(List::of).orElseGet(() -> List.copyOf(seen.slices(NAME)));
+        List<ClientObject> objects =
+                present.<List<ClientObject>>map(List::of).orElseGet(() -> List.copyOf(seen.slices(NAME)));
         if (objects.isEmpty()) {
             return;
         }
-        Optional<String> obstacle = present.filter(service -> !service.announced().isEmpty() || !AnnounceRule.isWithdrawn(situation))
+        Optional<String> obstacle = present.filter(
+                        service -> !service.announced().isEmpty() || !AnnounceRule.isWithdrawn(situation))
                 .map(_ -> "all pods tell clients their addresses inside Kubernetes again");
-        draft.because(Reason.Kind.PROGRESS, "removing the Service " + NAME.of(situation.spec().key()), obstacle);
+        draft.because(
+                Reason.Kind.PROGRESS,
+                "removing the Service " + NAME.of(situation.spec().key()),
+                obstacle);
         if (obstacle.isEmpty()) {
-            objects.forEach(object -> draft.act(new ClientAction.Delete(object, seen.like(object).orElseThrow().uid())));
+            objects.forEach(object -> draft.act(new ClientAction.Delete(
+                    object, seen.like(object).orElseThrow().uid())));
             return;
         }
         ClientObject.Service service = present.orElseThrow();

@@ -1,21 +1,22 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import java.util.Set;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.observe.PodView;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.plan.member.Member;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashSet;
-import java.util.HashMap;
+
 import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The ports of the external Service that lead to one pod each. Its EndpointSlices are the only record of which pod has which. */
 final class PodPorts {
@@ -52,20 +53,27 @@ final class PodPorts {
     private boolean mayRun(NodeName name, String ip) {
         Member member = situation.members().get(name);
         return member == null
-                ? situation.views().stream().flatMap(view -> view.beliefs().all().stream())
-                        .anyMatch(line -> line.ip().equals(Optional.of(ip)) && line.hostname().orElse("").startsWith(name + ".") && line.linkUp())
+                ? situation.views().stream()
+                        .flatMap(view -> view.beliefs().all().stream())
+                        .anyMatch(line -> line.ip().equals(Optional.of(ip))
+                                && line.hostname().orElse("").startsWith(name + ".")
+                                && line.linkUp())
                 : !member.lost() || situation.missing().mayHoldUnseen(member);
     }
 
     private Stream<ClientObject.EndpointSlice> slices() {
-        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream().filter(slice -> slice.port().matches(PREFIX + "[1-9]\\d{0,4}"));
+        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream()
+                .filter(slice -> slice.port().matches(PREFIX + "[1-9]\\d{0,4}"));
     }
 
-    private static int number(String port) { return Integer.parseInt(port.substring(PREFIX.length())); }
+    private static int number(String port) {
+        return Integer.parseInt(port.substring(PREFIX.length()));
+    }
 
     /** Returns all ports of the Service. A smaller cluster keeps those that pods still have. */
     SortedMap<String, Integer> all(int firstPort) {
-        int count = Math.max(External.PORTS_PER_MEMBER * situation.spec().members(), holders.isEmpty() ? 0 : holders.lastKey());
+        int count = Math.max(
+                External.PORTS_PER_MEMBER * situation.spec().members(), holders.isEmpty() ? 0 : holders.lastKey());
         SortedMap<String, Integer> ports = new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, firstPort));
         IntStream.rangeClosed(1, count).forEach(number -> ports.put(PREFIX + number, firstPort + number));
         return ports;
@@ -73,9 +81,13 @@ final class PodPorts {
 
     /** Returns the EndpointSlices as they should be, apart from those of pods that this operator has not heard of. */
     List<ClientObject.EndpointSlice> wanted() {
-        Stream<ClientObject.EndpointSlice> freed = slices().filter(slice -> !holders.containsKey(number(slice.port()))).map(ClientObject.EndpointSlice::emptied);
+        Stream<ClientObject.EndpointSlice> freed = slices().filter(slice -> !holders.containsKey(number(slice.port())))
+                .map(ClientObject.EndpointSlice::emptied);
         Stream<ClientObject.EndpointSlice> held = holders.entrySet().stream()
-                .map(holder -> Wishes.slice(ServiceName.EXTERNAL, PREFIX + holder.getKey(), Stream.ofNullable(situation.members().get(holder.getValue()))))
+                .map(holder -> Wishes.slice(
+                        ServiceName.EXTERNAL,
+                        PREFIX + holder.getKey(),
+                        Stream.ofNullable(situation.members().get(holder.getValue()))))
                 .filter(slice -> !slice.pods().isEmpty());
         return Stream.concat(freed, held).toList();
     }
@@ -85,7 +97,8 @@ final class PodPorts {
         Map<NodeName, Integer> ports = new HashMap<>();
         slices().forEach(slice -> Optional.ofNullable(holders.get(number(slice.port())))
                 .filter(slice.pods()::containsKey)
-                .ifPresent(pod -> Optional.ofNullable(service.ports().get(slice.port())).ifPresent(port -> ports.put(pod, port))));
+                .ifPresent(pod -> Optional.ofNullable(service.ports().get(slice.port()))
+                        .ifPresent(port -> ports.put(pod, port))));
         return ports;
     }
 }

@@ -1,18 +1,19 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.model.Term;
-import com.gomomento.valkey.operator.core.plan.situation.Succession;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.Reason;
-import java.util.Optional;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.plan.member.Member;
-import java.time.Instant;
-import java.time.Duration;
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Gap: the Service of a standalone cluster does not lead to its primary, or leads to the address of one that has ended.
@@ -36,15 +37,25 @@ public final class PrimaryRouteRule implements Rule {
         if (!situation.spec().reach().isStandalone()) {
             return;
         }
-        situation.live().stream().filter(Member::ownsSlots).findFirst().ifPresentOrElse(
-                primary -> leadTo(primary, situation, draft),
-                () -> Wishes.seen(situation).slice(ServiceName.PRIMARY).ifPresent(slice -> takeOutEnded(slice, situation, draft)));
+        situation.live().stream()
+                .filter(Member::ownsSlots)
+                .findFirst()
+                .ifPresentOrElse(
+                        primary -> leadTo(primary, situation, draft),
+                        () -> Wishes.seen(situation)
+                                .slice(ServiceName.PRIMARY)
+                                .ifPresent(slice -> takeOutEnded(slice, situation, draft)));
     }
 
     private static void leadTo(Member primary, Situation situation, Draft draft) {
         if (primary.serves()) {
             Term term = new Term(primary.self().orElseThrow().epoch().value(), primary.liveId());
-            Wishes.ensure(ServiceName.PRIMARY, ClientObject.EndpointSlice.ofPrimary(primary.name(), primary.asPeer().ip(), term), situation, draft);
+            Wishes.ensure(
+                    ServiceName.PRIMARY,
+                    ClientObject.EndpointSlice.ofPrimary(
+                            primary.name(), primary.asPeer().ip(), term),
+                    situation,
+                    draft);
             return;
         }
         Optional<String> obstacle = situation.members().values().stream()
@@ -60,8 +71,10 @@ public final class PrimaryRouteRule implements Rule {
 
     /** Another pod may get the address. A pod that this operator has not heard of is left alone, because another operator may know it. */
     private static void takeOutEnded(ClientObject.EndpointSlice slice, Situation situation, Draft draft) {
-        Optional<Member> ended = slice.term().flatMap(term -> situation.lost(term.primary()))
-                .filter(member -> !situation.missing().mayHoldUnseen(member) && !situation.missing().reachedByPeers(member));
+        Optional<Member> ended = slice.term()
+                .flatMap(term -> situation.lost(term.primary()))
+                .filter(member -> !situation.missing().mayHoldUnseen(member)
+                        && !situation.missing().reachedByPeers(member));
         if (ended.isEmpty() || slice.pods().isEmpty()) {
             return;
         }

@@ -1,19 +1,20 @@
 package com.gomomento.valkey.operator.core.plan.clients;
+
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.plan.member.Member;
-import java.util.Map;
-import java.util.List;
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 /**
  * Gap: a Service of a standalone cluster is missing or differs, or the one for reads does not name the replicas that are in sync.
@@ -40,31 +41,50 @@ public final class StandaloneServicesRule implements Rule {
             return;
         }
         for (ServiceName name : List.of(ServiceName.PRIMARY, ServiceName.REPLICAS)) {
-            SortedMap<String, Integer> ports = new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, ServerConfig.CLIENT_PORT));
-            Wishes.ensure(name, new ClientObject.Service(name, options(name, situation, draft), ports, ""), situation, draft);
+            SortedMap<String, Integer> ports =
+                    new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, ServerConfig.CLIENT_PORT));
+            Wishes.ensure(
+                    name, new ClientObject.Service(name, options(name, situation, draft), ports, ""), situation, draft);
         }
         Stream<Member> readable = situation.members().values().stream().filter(member -> isReadable(member, situation));
-        Wishes.ensure(ServiceName.REPLICAS, Wishes.slice(ServiceName.REPLICAS, ClientObject.Service.CLIENT_PORT, readable), situation, draft);
+        Wishes.ensure(
+                ServiceName.REPLICAS,
+                Wishes.slice(ServiceName.REPLICAS, ClientObject.Service.CLIENT_PORT, readable),
+                situation,
+                draft);
     }
 
     private static ServiceOptions options(ServiceName name, Situation situation, Draft draft) {
         ServiceOptions wanted = situation.spec().reach().service();
         return situation.basis() != Situation.Basis.PODS && Wishes.mayHave(wanted, name, situation, draft)
                 ? wanted
-                : Wishes.seen(situation).service(name).map(ClientObject.Service::options).orElse(ServiceOptions.INSIDE);
+                : Wishes.seen(situation)
+                        .service(name)
+                        .map(ClientObject.Service::options)
+                        .orElse(ServiceOptions.INSIDE);
     }
 
     private static boolean isReadable(Member member, Situation situation) {
         Optional<Member> primary = situation.shardOf(member).owner();
         boolean listed = Wishes.isListed(member, ServiceName.REPLICAS, situation);
         if (!member.live()) {
-            return listed && member.silent() && !member.loads() && member.vouchedFor() && (primary.isEmpty() || situation.missing().reachedByPeers(member));
+            return listed
+                    && member.silent()
+                    && !member.loads()
+                    && member.vouchedFor()
+                    && (primary.isEmpty() || situation.missing().reachedByPeers(member));
         }
         // The primary's successor is about to take over, so adding it would be a write just before a promotion.
-        boolean joins = member.inSync() && !member.outlivesPod()
-                && primary.filter(lead -> member.follows().equals(lead.nodeId()) && member.ordinal() != lead.ordinal()).isPresent();
-        boolean stays = listed && member.holdsCopy() && member.answer().flatMap(NodeReport.Reachable::replication)
-                .filter(link -> link.up() || link.downSeconds().orElse(Long.MAX_VALUE) < FAILOVER_SECONDS).isPresent();
+        boolean joins = member.inSync()
+                && !member.outlivesPod()
+                && primary.filter(lead -> member.follows().equals(lead.nodeId()) && member.ordinal() != lead.ordinal())
+                        .isPresent();
+        boolean stays = listed
+                && member.holdsCopy()
+                && member.answer()
+                        .flatMap(NodeReport.Reachable::replication)
+                        .filter(link -> link.up() || link.downSeconds().orElse(Long.MAX_VALUE) < FAILOVER_SECONDS)
+                        .isPresent();
         return joins || stays;
     }
 }

@@ -1,40 +1,47 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.Reason;
-import com.gomomento.valkey.operator.core.observe.PodView;
-import java.util.Optional;
+
+import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
-import com.gomomento.valkey.operator.core.observe.AclFile;
-import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Compares what an object for clients should be with what it is. */
 final class Wishes {
     private Wishes() {}
 
-    static ClientObjects seen(Situation situation) { return situation.cluster().kubernetes().clientObjects(); }
+    static ClientObjects seen(Situation situation) {
+        return situation.cluster().kubernetes().clientObjects();
+    }
 
     /** Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name. */
     static Optional<ClientAction> write(ClientObject wanted, Situation situation) {
-        boolean met = seen(situation).like(wanted)
+        boolean met = seen(situation)
+                .like(wanted)
                 .map(there -> there.intact() && there.object().equals(wanted))
-                .orElse(wanted instanceof ClientObject.EndpointSlice slice && slice.pods().isEmpty());
+                .orElse(wanted instanceof ClientObject.EndpointSlice slice
+                        && slice.pods().isEmpty());
         return met ? Optional.empty() : Optional.of(new ClientAction.Write(wanted, seen(situation)));
     }
 
     /** Writes a Service or one of its EndpointSlices unless it is as wanted. The cluster is not Active before that. */
     static void ensure(ServiceName service, ClientObject wanted, Situation situation, Draft draft) {
         write(wanted, situation).ifPresent(write -> {
-            draft.progress(Draft.Rank.ASIDE, "updating the Service " + service.of(situation.spec().key()));
+            draft.progress(
+                    Draft.Rank.ASIDE,
+                    "updating the Service " + service.of(situation.spec().key()));
             draft.act(write);
         });
     }
@@ -48,23 +55,34 @@ final class Wishes {
 
     /** True if the port to which clients of a Service connect first leads to this member now. */
     static boolean isListed(Member member, ServiceName service, Situation situation) {
-        return seen(situation).slice(service).filter(slice -> slice.pods().containsKey(member.name())).isPresent();
+        return seen(situation)
+                .slice(service)
+                .filter(slice -> slice.pods().containsKey(member.name()))
+                .isPresent();
     }
 
     /** True if a Service may be as the options say: it leads inside only, is open already, or no server lets anybody in without a password. */
     static boolean mayHave(ServiceOptions options, ServiceName service, Situation situation, Draft draft) {
-        boolean open = seen(situation).service(service).filter(there -> there.options().isExposed()).isPresent();
+        boolean open = seen(situation)
+                .service(service)
+                .filter(there -> there.options().isExposed())
+                .isPresent();
         if (!options.isExposed() || open || needsPasswords(situation)) {
             return true;
         }
-        draft.because(Reason.Kind.PROGRESS, "opening the Service " + service.of(situation.spec().key()) + " to the outside", Optional.of("every pod asks for a password"));
+        draft.because(
+                Reason.Kind.PROGRESS,
+                "opening the Service " + service.of(situation.spec().key()) + " to the outside",
+                Optional.of("every pod asks for a password"));
         return false;
     }
 
     private static boolean needsPasswords(Situation situation) {
         Optional<AclFile> stored = situation.cluster().kubernetes().aclFile();
         return stored.equals(situation.inputs().accessFile())
-                && stored.filter(file -> Account.parseAll(file.users()).stream().noneMatch(user -> user.logins().contains("nopass"))).isPresent()
+                && stored.filter(file -> Account.parseAll(file.users()).stream()
+                                .noneMatch(user -> user.logins().contains("nopass")))
+                        .isPresent()
                 && situation.members().values().stream()
                         .filter(member -> !member.lost())
                         .flatMap(member -> member.pod().stream())

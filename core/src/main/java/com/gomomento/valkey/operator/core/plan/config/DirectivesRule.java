@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.plan.config;
-import com.gomomento.valkey.operator.core.plan.note.Announcement;
 
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -11,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -146,7 +146,7 @@ public final class DirectivesRule implements Rule {
         member.answer()
                 .ifPresent(answer -> answer.directives().forEach((name, value) -> {
                     boolean own = ServerConfig.isOfCopies(name) || Announcement.DIRECTIVES.contains(name);
-if (!own || users.contains(name)) {
+                    if (!own || users.contains(name)) {
                         words.put(name, value);
                     }
                 }));

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.note;
+
 import java.util.List;
 
 /** The directives with which a server tells clients where to find it. */

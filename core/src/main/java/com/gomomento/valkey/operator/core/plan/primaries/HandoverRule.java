@@ -52,7 +52,9 @@ public final class HandoverRule implements Rule {
         Member keeper = seat.keeper().orElseThrow();
         Optional<Member> heir = heir(shard, owner, keeper, situation);
         Member next = heir.orElse(keeper);
-        Optional<String> obstacle = obstacle(owner, keeper, heir, situation).or(() -> obstacleOfHeir(shard, owner, next, situation)); draft.because(
+        Optional<String> obstacle =
+                obstacle(owner, keeper, heir, situation).or(() -> obstacleOfHeir(shard, owner, next, situation));
+        draft.because(
                 Reason.Kind.PROGRESS,
                 "pod " + next.name() + " becomes the primary in place of " + owner.name(),
                 obstacle);
@@ -72,12 +74,13 @@ public final class HandoverRule implements Rule {
                 return lack;
             }
         }
-return ViewAgreement.slotsObstacle(owner, situation).or(situation::obstacle);
-}
+        return ViewAgreement.slotsObstacle(owner, situation).or(situation::obstacle);
+    }
 
-private static Optional<String> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
-    return Succession.linkObstacle(heir, situation).or(() -> Succession.evictionObstacle(heir, owner, situation))
-.or(() -> situation.shards().values().stream()
+    private static Optional<String> obstacleOfHeir(Shard shard, Member owner, Member heir, Situation situation) {
+        return Succession.linkObstacle(heir, situation)
+                .or(() -> Succession.evictionObstacle(heir, owner, situation))
+                .or(() -> situation.shards().values().stream()
                         .filter(other -> !other.equals(shard) && stirs(other, situation))
                         .findFirst()
                         .map(other -> "shard " + other.id().index() + " has settled on its primary"));

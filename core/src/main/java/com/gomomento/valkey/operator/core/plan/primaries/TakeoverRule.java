@@ -103,19 +103,27 @@ public final class TakeoverRule implements Rule {
         boolean stale = misled || forbidden || followers.stream().allMatch(member -> stale(member, situation));
         Optional<Member> beyond = siblingBeyondACut(shard, best);
         boolean alone = Succession.voters(best).size() == 1;
-String why;
+        String why;
         if (misled) {
             why = "another server has the old primary's IP address, so the replicas would copy its data";
         } else if (forbidden) {
             why = "cluster-replica-no-failover keeps its replicas from being elected";
-        } else if (alone) { why = "no other shard can elect one"; } else { why = stale ? "its replicas have been disconnected for too long to be elected"
+        } else if (alone) {
+            why = "no other shard can elect one";
+        } else {
+            why = stale
+                    ? "its replicas have been disconnected for too long to be elected"
                     : "too few primaries are left to elect one";
         }
         if (mayBeAlive(primary, best, situation) || (!stale && electable(best, situation))) {
             if (Succession.reachesMajority(best)) {
-                tellOfElection(shard, followers.size(), draft); } else if (alone) {
-draft.because(Reason.Kind.UNSERVED, "the primary of shard " + shard.id().index() + " does not answer; a replica takes over once Kubernetes reports that it has stopped");
-} else {
+                tellOfElection(shard, followers.size(), draft);
+            } else if (alone) {
+                draft.because(
+                        Reason.Kind.UNSERVED,
+                        "the primary of shard " + shard.id().index()
+                                + " does not answer; a replica takes over once Kubernetes reports that it has stopped");
+            } else {
                 draft.because(
                         Reason.Kind.UNSERVED,
                         "shard " + shard.id().index()

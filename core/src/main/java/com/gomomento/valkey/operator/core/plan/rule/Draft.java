@@ -108,18 +108,18 @@ public final class Draft {
     }
 
     /** Like {@link #act}, for an action that the cluster can do without. A refusal does not keep it from being Active. */
-public void actIfAllowed(Action action) {
-    Ledger.Refusal refusal = ledger.refusals().get(action.key());
-    if (refusal != null && refusal.definite()) {
-        advise("could not " + action.key() + ": " + refusal.reason());
+    public void actIfAllowed(Action action) {
+        Ledger.Refusal refusal = ledger.refusals().get(action.key());
+        if (refusal != null && refusal.definite()) {
+            advise("could not " + action.key() + ": " + refusal.reason());
+        }
+        if (refusal == null || !refusal.retryAt().isAfter(now)) {
+            actions.add(action);
+            attribution.asksFor(action);
+        }
     }
-    if (refusal == null || !refusal.retryAt().isAfter(now)) {
-        actions.add(action);
-        attribution.asksFor(action);
-    }
-}
 
-/** Gives a member no slots in this plan, because clients could fill its server beyond the memory that it has. */
+    /** Gives a member no slots in this plan, because clients could fill its server beyond the memory that it has. */
     public void keepEmpty(NodeName member) {
         keptEmpty.add(member);
     }

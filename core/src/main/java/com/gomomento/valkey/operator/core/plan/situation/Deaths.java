@@ -80,7 +80,11 @@ public final class Deaths {
 
     private static boolean diedSoon(Member member, ObservedCluster cluster) {
         // A standalone primary is told to shut down when it hands over.
-return member.pod().filter(pod -> pod.finished() && !(pod.phase() == PodView.Phase.SUCCEEDED && member.record().status().lifecycle() == Lifecycle.LEAVING) && (pod.createdAt().plus(SOON).isAfter(cluster.now())
+        return member.pod()
+                .filter(pod -> pod.finished()
+                        && !(pod.phase() == PodView.Phase.SUCCEEDED
+                                && member.record().status().lifecycle() == Lifecycle.LEAVING)
+                        && (pod.createdAt().plus(SOON).isAfter(cluster.now())
                                 || member.record().status().lifecycle() == Lifecycle.JOINING))
                 .isPresent();
     }

@@ -125,7 +125,13 @@ public record Situation(
     private static Optional<AclFile> accessFile(ClusterSpec spec, Basis basis, KubernetesView kubernetes) {
         return basis == Basis.PODS
                 ? kubernetes.aclFile()
-                : kubernetes.credentials().map(credentials -> AccessFile.render(AccessFile.clients(spec.acl()), credentials, Optional.empty(), spec.reach().mode()));
+                : kubernetes
+                        .credentials()
+                        .map(credentials -> AccessFile.render(
+                                AccessFile.clients(spec.acl()),
+                                credentials,
+                                Optional.empty(),
+                                spec.reach().mode()));
     }
 
     private static boolean quorum(ObservedCluster cluster, Map<ShardId, Shard> shards, List<Member> misplaced) {

@@ -181,7 +181,10 @@ final class ClusterDiagnosis {
                     .collect(Collectors.joining(", "));
             draft.because(
                     Reason.Kind.UNSERVED,
-                    situation.spec().reach().isStandalone() ? "no primary serves clients" : "no primary serves " + (SlotSet.COUNT - served) + " slots" + (ownerless.isEmpty() ? "" : " of shard " + ownerless));
+                    situation.spec().reach().isStandalone()
+                            ? "no primary serves clients"
+                            : "no primary serves " + (SlotSet.COUNT - served) + " slots"
+                                    + (ownerless.isEmpty() ? "" : " of shard " + ownerless));
             draft.wakeWithin(DiagnosisRule.poll(GOSSIP_POLL, situation));
         }
     }

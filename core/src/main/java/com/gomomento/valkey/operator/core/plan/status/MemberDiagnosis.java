@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
-import com.gomomento.valkey.operator.core.model.Role;
-import java.util.Optional;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /** Tells what is wrong with one member, with Kubernetes' and the server's own words. */
 final class MemberDiagnosis {
@@ -184,10 +184,10 @@ final class MemberDiagnosis {
                 .map(name -> "; it runs on Kubernetes node " + name)
                 .orElse("");
         boolean known = since.plus(NOTICING).isBefore(situation.now());
-if (!known && hasHandedOver(member, situation)) {
-    draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name());
-    return;
-}
+        if (!known && hasHandedOver(member, situation)) {
+            draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name());
+            return;
+        }
         draft.because(
                 Reason.Kind.SILENT,
                 "pod " + member.name() + " has not answered the operator since "
@@ -197,12 +197,14 @@ if (!known && hasHandedOver(member, situation)) {
     }
 
     /** A standalone primary stops when it hands over, a moment before Kubernetes says so. */
-private static boolean hasHandedOver(Member member, Situation situation) {
-    Shard shard = situation.shardOf(member);
-    return member.role().equals(Optional.of(Role.PRIMARY)) && shard.owner().isPresent() && shard.replaced().stream().anyMatch(member::is);
-}
+    private static boolean hasHandedOver(Member member, Situation situation) {
+        Shard shard = situation.shardOf(member);
+        return member.role().equals(Optional.of(Role.PRIMARY))
+                && shard.owner().isPresent()
+                && shard.replaced().stream().anyMatch(member::is);
+    }
 
-/** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
+    /** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
     private static String why(Member member) {
         return switch (member.report()) {
             case NodeReport.Unreachable(NodeReport.Unreachable.Reason reason, String detail) ->

@@ -53,6 +53,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
                 status.desiredNodes(),
                 status.slotsAssigned(),
                 status.version(),
-                status.endpoint(), status.details());
+                status.endpoint(),
+                status.details());
     }
 }

@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.plan.status;
-import com.gomomento.valkey.operator.core.plan.StatusDetails;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -13,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
@@ -74,7 +74,8 @@ public final class StatusWriter {
                 situation.spec().members(),
                 situation.missing().servedInAll().size(),
                 Optional.of(version(situation)),
-                situation.spec().endpoint().clientHost(situation.spec().key()) + ":" + ServerConfig.CLIENT_PORT, StatusDetails.NONE.withExternal(Outside.of(situation)));
+                situation.spec().endpoint().clientHost(situation.spec().key()) + ":" + ServerConfig.CLIENT_PORT,
+                StatusDetails.NONE.withExternal(Outside.of(situation)));
     }
 
     /**
@@ -143,7 +144,8 @@ public final class StatusWriter {
             Optional<ClusterStatus> published,
             List<ClusterStatus.Node> nodes,
             String problem) {
-        String endpoint = declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
+        String endpoint =
+                declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
         boolean creating = published.filter(ClusterStatus::creating).isPresent();
         return new ClusterStatus(
                 ClusterState.INVALID,
@@ -163,7 +165,8 @@ public final class StatusWriter {
                 declaration.shards() * (1 + declaration.replicasPerShard()),
                 published.map(ClusterStatus::slotsAssigned).orElse(0),
                 published.flatMap(ClusterStatus::version),
-                published.map(ClusterStatus::endpoint).orElse(endpoint), published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
+                published.map(ClusterStatus::endpoint).orElse(endpoint),
+                published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
     }
 
     private static ClusterState state(Situation situation, Draft draft) {

@@ -63,7 +63,12 @@ final class UsersStep {
             return new AccessReport.Users(view.aclFile(), List.of());
         }
         Credentials credentials = view.credentials().orElseThrow();
-        AclFile file = AccessFile.render(choice.get().clients(), credentials, view.rotation(), facts.declaration().reach().mode()); boolean stored = view.aclFile().equals(Optional.of(file));
+        AclFile file = AccessFile.render(
+                choice.get().clients(),
+                credentials,
+                view.rotation(),
+                facts.declaration().reach().mode());
+        boolean stored = view.aclFile().equals(Optional.of(file));
         boolean held = !stored && view.aclFile().isPresent() && !gate.isOpenOnFreshInputs();
         Fingerprint fingerprint = file.fingerprint();
         List<NodeName> proven = servers.keep(file, fingerprint, choice.get().settled());
@@ -104,9 +109,11 @@ final class UsersStep {
     private UserChoice.Wanted judge(ClusterSpec spec) {
         List<String> lines = AccessFile.clients(spec.acl());
         if (spec.acl().isEmpty()) {
-    // The servers stay closed until no Service leads to them from outside any more.
-    return facts.view().clientObjects().isExposed() ? new UserChoice.Unusable() : new UserChoice.Accepted(lines);
-}
+            // The servers stay closed until no Service leads to them from outside any more.
+            return facts.view().clientObjects().isExposed()
+                    ? new UserChoice.Unusable()
+                    : new UserChoice.Accepted(lines);
+        }
         List<Account> accounts = Account.parseAll(String.join("\n", lines));
         if (!rulings.judged(accounts)) {
             return new UserChoice.Unjudged();

@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.core.reconcile.standalone;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.util.function.Predicate;
+
 import com.gomomento.valkey.operator.core.observe.NodeReport;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.time.Duration;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.Predicate;
 
 /**
  * Ends a living primary once its heir has every write. A primary is never demoted: its clients would stay connected and get errors, and
@@ -43,7 +44,8 @@ final class Abdication {
         if (!(primary.look() instanceof StandaloneReport.Answer still && catchesUp(still))) {
             primary.resume();
             // This counts as a failed try, so that the next one waits: each stops the writes of all clients.
-            return new ActionResult.Unknown("the replica did not receive the last writes within " + CATCHING_UP.toSeconds() + " s");
+            return new ActionResult.Unknown(
+                    "the replica did not receive the last writes within " + CATCHING_UP.toSeconds() + " s");
         }
         ActionResult begun = primary.beginShutdown();
         if (begun instanceof ActionResult.Rejected) {
@@ -59,14 +61,18 @@ final class Abdication {
                 break;
             }
         }
-        return primary.awaitEnd() && hasReadAll() ? new ActionResult.Applied() : new ActionResult.Unknown("the old primary was told to stop, and has not been seen to");
+        return primary.awaitEnd() && hasReadAll()
+                ? new ActionResult.Applied()
+                : new ActionResult.Unknown("the old primary was told to stop, and has not been seen to");
     }
 
     private boolean catchesUp(StandaloneReport.Answer leader) {
         return await(replica -> replica.offset().compareTo(leader.offset()) >= 0);
     }
 
-    private boolean hasReadAll() { return await(replica -> !isLinked(replica)); }
+    private boolean hasReadAll() {
+        return await(replica -> !isLinked(replica));
+    }
 
     /** Each look takes a round trip, which is pause enough. Without its link, the heir would not change any more. */
     private boolean await(Predicate<StandaloneReport.Answer> goal) {
@@ -82,5 +88,7 @@ final class Abdication {
         return false;
     }
 
-    private static boolean isLinked(StandaloneReport.Answer replica) { return replica.link().filter(NodeReport.ReplicaLink::up).isPresent(); }
+    private static boolean isLinked(StandaloneReport.Answer replica) {
+        return replica.link().filter(NodeReport.ReplicaLink::up).isPresent();
+    }
 }

@@ -1,18 +1,19 @@
 package com.gomomento.valkey.operator.core.reconcile.standalone;
-import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Set;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.observe.Listening;
-import java.util.List;
-import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
-import java.util.function.Function;
-import com.gomomento.valkey.operator.core.port.FailoverPort;
+
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Listening;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The means for failovers where nobody can vote. Only the ports of servers can be tried; the planner promotes on the kubelet's word. */
 record NoElections(FailoverPort port) implements FailoverPort {
@@ -22,10 +23,14 @@ record NoElections(FailoverPort port) implements FailoverPort {
     }
 
     @Override
-    public SortedMap<NodeName, Listening> listening(List<ValkeyPort.Target> servers) { return port.listening(servers); }
+    public SortedMap<NodeName, Listening> listening(List<ValkeyPort.Target> servers) {
+        return port.listening(servers);
+    }
 
     @Override
-    public SortedMap<NodeName, Set<NodeId>> callers(List<ValkeyPort.Target> servers) { return new TreeMap<>(); }
+    public SortedMap<NodeName, Set<NodeId>> callers(List<ValkeyPort.Target> servers) {
+        return new TreeMap<>();
+    }
 
     @Override
     public ActionResult elect(ValkeyPort.Target replica, ValkeyAction.Failover takeover) {

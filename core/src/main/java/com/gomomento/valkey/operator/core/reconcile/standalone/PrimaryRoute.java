@@ -1,15 +1,16 @@
 package com.gomomento.valkey.operator.core.reconcile.standalone;
-import com.gomomento.valkey.operator.core.model.Term;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import java.util.List;
-import com.gomomento.valkey.operator.core.port.KubernetesPort;
-import com.gomomento.valkey.operator.core.port.Journal;
+
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import java.util.List;
 
 /** Leads clients to a server as soon as it has been promoted. They would lose time if that waited for the next plan. */
 final class PrimaryRoute {
@@ -32,8 +33,10 @@ final class PrimaryRoute {
         long term = primary.term().orElseThrow().number();
         for (int attempt = 0; attempt < ATTEMPTS && routedTerm(objects) < term; attempt++) {
             ClientAction write = new ClientAction.Write(primary, objects);
-            ActionResult result = kubernetes.writeForClients(cluster, List.of(write)).getFirst();
-            if (kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now && now.declaration().uid().equals(cluster.uid())) {
+            ActionResult result =
+                    kubernetes.writeForClients(cluster, List.of(write)).getFirst();
+            if (kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
+                    && now.declaration().uid().equals(cluster.uid())) {
                 objects = now.view().clientObjects();
             }
             if (result instanceof ActionResult.Applied) {
@@ -48,6 +51,9 @@ final class PrimaryRoute {
     }
 
     private static long routedTerm(ClientObjects objects) {
-        return objects.slice(ServiceName.PRIMARY).flatMap(ClientObject.EndpointSlice::term).map(Term::number).orElse(0L);
+        return objects.slice(ServiceName.PRIMARY)
+                .flatMap(ClientObject.EndpointSlice::term)
+                .map(Term::number)
+                .orElse(0L);
     }
 }

@@ -1,33 +1,34 @@
 package com.gomomento.valkey.operator.core.reconcile.standalone;
-import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.port.UsersPort;
-import com.gomomento.valkey.operator.core.port.TlsPort;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.core.standalone.StandaloneServer;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.util.SortedMap;
-import java.util.Set;
-import java.util.Optional;
-import com.gomomento.valkey.operator.core.standalone.OneShard;
-import com.gomomento.valkey.operator.core.observe.Observation;
-import java.util.Objects;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import java.util.List;
-import com.gomomento.valkey.operator.core.standalone.Lineage;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
-import com.gomomento.valkey.operator.core.port.KubernetesPort;
-import com.gomomento.valkey.operator.core.port.Journal;
-import java.time.InstantSource;
-import com.gomomento.valkey.operator.core.port.FailoverPort;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
+
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
+import com.gomomento.valkey.operator.core.port.TlsPort;
+import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.standalone.Lineage;
+import com.gomomento.valkey.operator.core.standalone.OneShard;
+import com.gomomento.valkey.operator.core.standalone.StandaloneServer;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
 /** The servers of a standalone cluster, as the rest of one step sees them: a cluster of one shard. Not shared between threads. */
 public final class StandaloneShard implements ValkeyPort {
@@ -39,7 +40,12 @@ public final class StandaloneShard implements ValkeyPort {
     private final StandaloneCommands commands;
 
     /** Creates the view for one step. {@code valkey} must have {@link ValkeyPort#standalone}. */
-    public StandaloneShard(ValkeyPort valkey, KubernetesPort kubernetes, Journal journal, KubernetesPort.Present cluster, InstantSource clock) {
+    public StandaloneShard(
+            ValkeyPort valkey,
+            KubernetesPort kubernetes,
+            Journal journal,
+            KubernetesPort.Present cluster,
+            InstantSource clock) {
         this.valkey = valkey;
         this.port = valkey.standalone().orElseThrow();
         this.journal = journal;
@@ -49,7 +55,9 @@ public final class StandaloneShard implements ValkeyPort {
     }
 
     /** Returns the cluster's objects, with the EndpointSlice that this step may have written. */
-    public KubernetesView view() { return known.view(); }
+    public KubernetesView view() {
+        return known.view();
+    }
 
     /** Returns an observation in which each report takes all others into account, also those that were asked for after it. */
     public Observation whole(Observation seen) {
@@ -72,8 +80,13 @@ public final class StandaloneShard implements ValkeyPort {
                 known.lineage().primary().ifPresent(primary -> observe(List.of(known.target(primary.name()))));
                 if (superseded().stream().anyMatch(server -> server.id().equals(old.id()))) {
                     session.shutdownNow();
-                    journal.record(ActionJournal.of(Journal.Level.WARN, declaration.key(), ActionJournal.FAILOVER,
-                            "stopping a former primary that still runs", "node", old.name().value()));
+                    journal.record(ActionJournal.of(
+                            Journal.Level.WARN,
+                            declaration.key(),
+                            ActionJournal.FAILOVER,
+                            "stopping a former primary that still runs",
+                            "node",
+                            old.name().value()));
                 }
             }
         }
@@ -87,7 +100,9 @@ public final class StandaloneShard implements ValkeyPort {
 
     @Override
     public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
-        List<Target> servers = targets.stream().map(target -> target.in(ClusterMode.STANDALONE)).toList();
+        List<Target> servers = targets.stream()
+                .map(target -> target.in(ClusterMode.STANDALONE))
+                .toList();
         SortedMap<NodeName, StandaloneReport> heard = port.observe(servers);
         servers.forEach(server -> known.heard(server, Objects.requireNonNull(heard.get(server.name()))));
         SortedMap<NodeName, NodeReport> reports = OneShard.of(known.lineage());
@@ -105,14 +120,22 @@ public final class StandaloneShard implements ValkeyPort {
     }
 
     @Override
-    public Optional<FailoverPort> failovers() { return valkey.failovers().map(NoElections::new); }
+    public Optional<FailoverPort> failovers() {
+        return valkey.failovers().map(NoElections::new);
+    }
 
     @Override
-    public void keep(ClusterKey cluster, Set<String> addresses) { valkey.keep(cluster, addresses); }
+    public void keep(ClusterKey cluster, Set<String> addresses) {
+        valkey.keep(cluster, addresses);
+    }
 
     @Override
-    public Optional<UsersPort> users() { return valkey.users(); }
+    public Optional<UsersPort> users() {
+        return valkey.users();
+    }
 
     @Override
-    public Optional<TlsPort> tls() { return valkey.tls(); }
+    public Optional<TlsPort> tls() {
+        return valkey.tls();
+    }
 }

@@ -1,11 +1,11 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
-import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -34,7 +34,7 @@ public final class ActionJournal {
     /** Returns the line for {@code action}; empty for the operator's own bookkeeping. */
     public static Optional<Journal.Entry> entry(ClusterKey key, Action action) {
         return switch (action) {
-case ClientAction write -> Optional.of(ofClients(key, write));
+            case ClientAction write -> Optional.of(ofClients(key, write));
             case KubernetesAction write -> ofWrite(key, write);
             case ResizePod resize ->
                 line(
@@ -142,16 +142,18 @@ case ClientAction write -> Optional.of(ofClients(key, write));
     }
 
     private static Journal.Entry ofClients(ClusterKey key, ClientAction action) {
-    ClientObject object = action.object();
-    String name = key.name() + "-" + object.suffix();
-    if (action instanceof ClientAction.Delete) {
-        return of(key, CONTROLLER, "deleting object for clients", "kind", object.kind(), "name", name);
+        ClientObject object = action.object();
+        String name = key.name() + "-" + object.suffix();
+        if (action instanceof ClientAction.Delete) {
+            return of(key, CONTROLLER, "deleting object for clients", "kind", object.kind(), "name", name);
+        }
+        String pods = object instanceof ClientObject.EndpointSlice slice
+                ? slice.pods().keySet().stream().map(NodeName::value).collect(Collectors.joining(","))
+                : "";
+        return of(key, CONTROLLER, "writing object for clients", "kind", object.kind(), "name", name, "pods", pods);
     }
-    String pods = object instanceof ClientObject.EndpointSlice slice ? slice.pods().keySet().stream().map(NodeName::value).collect(Collectors.joining(",")) : "";
-    return of(key, CONTROLLER, "writing object for clients", "kind", object.kind(), "name", name, "pods", pods);
-}
 
-private static Journal.Entry ofCommand(ClusterKey key, ValkeyAction action) {
+    private static Journal.Entry ofCommand(ClusterKey key, ValkeyAction action) {
         return switch (action) {
             case ValkeyAction.Meet meet ->
                 of(

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Plan;
@@ -43,8 +43,9 @@ public final class Execution {
                 case KubernetesAction _ ->
                     collect(batch, kubernetes.execute(cluster, as(KubernetesAction.class, batch)));
                 case ResizePod _ -> collect(batch, kubernetes.resize(cluster, as(ResizePod.class, batch)));
-                case ClientAction _ -> collect(batch, kubernetes.writeForClients(cluster, as(ClientAction.class, batch)));
-case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
+                case ClientAction _ ->
+                    collect(batch, kubernetes.writeForClients(cluster, as(ClientAction.class, batch)));
+                case ValkeyAction _ -> commands.add(as(ValkeyAction.class, batch));
             }
         }
         send(commands, plannedAt);

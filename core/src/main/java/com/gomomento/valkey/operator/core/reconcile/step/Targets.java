@@ -1,21 +1,21 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
-import com.gomomento.valkey.operator.core.model.ServiceName;
-import com.gomomento.valkey.operator.core.plan.note.Announcement;
 
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.MountedCertificates;
 import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
@@ -53,14 +53,24 @@ public final class Targets {
     /** Returns the servers to ask, for a caller that has no ledger. */
     public static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
         return of(cluster, trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
-}
+    }
 
     public static SortedMap<NodeName, ValkeyPort.Target> of(
-            KubernetesPort.Present cluster, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
-return of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now);
-}
+            KubernetesPort.Present cluster,
+            Optional<Trust> tls,
+            Optional<ClusterSpec> spec,
+            Ledger ledger,
+            Instant now) {
+        return of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now);
+    }
 
-static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesView view, ClusterMode mode, Optional<Trust> tls, Optional<ClusterSpec> spec, Ledger ledger, Instant now) {
+    static SortedMap<NodeName, ValkeyPort.Target> of(
+            KubernetesView view,
+            ClusterMode mode,
+            Optional<Trust> tls,
+            Optional<ClusterSpec> spec,
+            Ledger ledger,
+            Instant now) {
         SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
         // Most pods note the same directives, so each text is read once.
         Map<Optional<String>, SortedSet<String>> directives = new HashMap<>();
@@ -80,7 +90,10 @@ static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesView view, ClusterMod
                                     directives.computeIfAbsent(
                                             Optional.ofNullable(
                                                     pod.annotations().get(Markers.DIRECTIVES)),
-                                            _ -> directives(pod, spec, view)), tls, mustBe(pod, view), mode));
+                                            _ -> directives(pod, spec, view)),
+                                    tls,
+                                    mustBe(pod, view),
+                                    mode));
                 }
             }
         }
@@ -88,14 +101,14 @@ static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesView view, ClusterMod
     }
 
     private static SortedSet<String> directives(PodView pod, Optional<ClusterSpec> spec, KubernetesView view) {
-    SortedSet<String> names = ServerConfig.directivesOf(pod, spec);
-    if (view.clientObjects().service(ServiceName.EXTERNAL).isPresent()) {
-        names.addAll(Announcement.DIRECTIVES);
+        SortedSet<String> names = ServerConfig.directivesOf(pod, spec);
+        if (view.clientObjects().service(ServiceName.EXTERNAL).isPresent()) {
+            names.addAll(Announcement.DIRECTIVES);
+        }
+        return names;
     }
-    return names;
-}
 
-/**
+    /**
      * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays is sure to
      * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
      */

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -23,6 +24,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.StepFixture;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -159,7 +161,13 @@ class PodlessServersTest {
                         Optional.empty(),
                         new TreeMap<>(),
                         new TreeMap<>()));
-        assertThat(Targets.of(view(), Optional.empty(), Optional.empty(), Ledger.EMPTY, StepFixture.NOW)
+        assertThat(Targets.of(
+                                view(),
+                                ClusterMode.CLUSTER,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Ledger.EMPTY,
+                                StepFixture.NOW)
                         .values())
                 .extracting(ValkeyPort.Target::mustBe)
                 .containsExactly(Optional.of(ID).filter(_ -> doubted));

@@ -1,15 +1,16 @@
 package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
-import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.sim.valkey.Server;
-import java.util.Optional;
-import java.util.Map;
 import java.util.List;
-import com.gomomento.valkey.operator.core.model.External;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 /**
  * S25: a server begins to announce an outside port only while all members send clients to names, because the port does not work with a
@@ -28,10 +29,20 @@ final class AnnouncedPorts extends Invariant {
 
     @Override
     public void afterCommand(ValkeyAction action, Server server) {
-        if (alone && action instanceof ValkeyAction.SetDirectives set && !set.changes().getOrDefault(PORT, "0").equals("0")) {
-            truth().roster().find(server.id()).ifPresent(announcer -> truth().roster().existing(announcer.clusterUid()).stream()
-                    .filter(other -> other.server().awakeFor(2_000) && truth().podStays(other) && !truth().network().isCut() && !other.server().ownSlots().isEmpty())
-                    .forEach(other -> check("hostname".equals(other.server().directives().get(TYPE)), announcer + " announces a port while " + other + " sends clients to addresses")));
+        if (alone
+                && action instanceof ValkeyAction.SetDirectives set
+                && !set.changes().getOrDefault(PORT, "0").equals("0")) {
+            truth().roster()
+                    .find(server.id())
+                    .ifPresent(announcer -> truth().roster().existing(announcer.clusterUid()).stream()
+                            .filter(other -> other.server().awakeFor(2_000)
+                                    && truth().podStays(other)
+                                    && !truth().network().isCut()
+                                    && !other.server().ownSlots().isEmpty())
+                            .forEach(other -> check(
+                                    "hostname"
+                                            .equals(other.server().directives().get(TYPE)),
+                                    announcer + " announces a port while " + other + " sends clients to addresses")));
         }
     }
 
@@ -39,24 +50,34 @@ final class AnnouncedPorts extends Invariant {
     static Optional<String> gap(Truth truth, Stored cluster) {
         ClientObjects objects = truth.clientObjects(cluster.uid());
         Optional<External> external = cluster.cluster().spec().reach().external();
-        if (external.isPresent() != objects.service(ServiceName.EXTERNAL).isPresent() || external.isPresent() == objects.slices(ServiceName.EXTERNAL).isEmpty()) {
+        if (external.isPresent() != objects.service(ServiceName.EXTERNAL).isPresent()
+                || external.isPresent() == objects.slices(ServiceName.EXTERNAL).isEmpty()) {
             return Optional.of("its external Service does not match " + external);
         }
         return truth.roster().existing(cluster.uid()).stream()
                 .filter(process -> {
                     Map<String, String> told = process.server().directives();
-                    List<String> wanted = external.map(open -> List.of("hostname", process.pod().name() + "." + open.domain(), portOf(process, objects)))
+                    List<String> wanted = external.map(open -> List.of(
+                                    "hostname", process.pod().name() + "." + open.domain(), portOf(process, objects)))
                             .orElseGet(() -> List.of("ip", process.server().hostname(), "0"));
-                    return !wanted.equals(List.of(told.getOrDefault(TYPE, ""), told.getOrDefault("cluster-announce-hostname", ""), told.getOrDefault(PORT, "0")));
+                    return !wanted.equals(List.of(
+                            told.getOrDefault(TYPE, ""),
+                            told.getOrDefault("cluster-announce-hostname", ""),
+                            told.getOrDefault(PORT, "0")));
                 })
                 .findFirst()
-                .map(process -> process + " announces what does not lead to it: " + process.server().directives());
+                .map(process -> process + " announces what does not lead to it: "
+                        + process.server().directives());
     }
 
     private static String portOf(Roster.Instance process, ClientObjects objects) {
         return objects.slices(ServiceName.EXTERNAL).stream()
-                .filter(slice -> !slice.port().equals(ClientObject.Service.CLIENT_PORT) && slice.pods().containsValue(process.server().ip()))
-                .map(slice -> String.valueOf(objects.service(ServiceName.EXTERNAL).orElseThrow().ports().get(slice.port())))
+                .filter(slice -> !slice.port().equals(ClientObject.Service.CLIENT_PORT)
+                        && slice.pods().containsValue(process.server().ip()))
+                .map(slice -> String.valueOf(objects.service(ServiceName.EXTERNAL)
+                        .orElseThrow()
+                        .ports()
+                        .get(slice.port())))
                 .collect(Collectors.joining(","));
     }
 }

@@ -141,7 +141,10 @@ public final class Goal {
         return pods(cluster, (process, gap) -> gap)
                 .or(() -> inputs(cluster, pods))
                 .or(() -> support(cluster))
-                .or(() -> records(pods, nodes)).or(() -> cluster.cluster().spec().reach().isStandalone() ? StandaloneGoal.ofServices(truth, cluster) : AnnouncedPorts.gap(truth, cluster));
+                .or(() -> records(pods, nodes))
+                .or(() -> cluster.cluster().spec().reach().isStandalone()
+                        ? StandaloneGoal.ofServices(truth, cluster)
+                        : AnnouncedPorts.gap(truth, cluster));
     }
 
     private List<Stored> members(Stored cluster) {
@@ -218,9 +221,14 @@ public final class Goal {
 
     private Optional<String> support(Stored cluster) {
         String uid = cluster.uid();
-        boolean whole = truth.owned(Kind.SERVICE, uid).stream().anyMatch(object -> object.content() instanceof Content.Service) && truth.owned(Kind.CONFIG_MAP, uid).stream().filter(object -> object.content() instanceof Content.ServerConfig).count() == 1
-                && truth.owned(Kind.SECRET, uid).size() == 2
-                && truth.owned(Kind.DISRUPTION_BUDGET, uid).size() == 1;
+        boolean whole =
+                truth.owned(Kind.SERVICE, uid).stream().anyMatch(object -> object.content() instanceof Content.Service)
+                        && truth.owned(Kind.CONFIG_MAP, uid).stream()
+                                        .filter(object -> object.content() instanceof Content.ServerConfig)
+                                        .count()
+                                == 1
+                        && truth.owned(Kind.SECRET, uid).size() == 2
+                        && truth.owned(Kind.DISRUPTION_BUDGET, uid).size() == 1;
         return whole
                 ? Optional.empty()
                 : Optional.of("a Service, ConfigMap, Secret or PodDisruptionBudget is missing or surplus");
@@ -265,8 +273,10 @@ public final class Goal {
         if (processes.size() != members) {
             return Optional.of(processes.size() + " processes run in " + members + " pods");
         }
-        if (cluster.cluster().spec().reach().isStandalone()) { return StandaloneGoal.ofServers(processes); }
-TreeSet<NodeId> ids =
+        if (cluster.cluster().spec().reach().isStandalone()) {
+            return StandaloneGoal.ofServers(processes);
+        }
+        TreeSet<NodeId> ids =
                 processes.stream().map(process -> process.server().id()).collect(Collectors.toCollection(TreeSet::new));
         TreeMap<Integer, Roster.Instance> primaries = new TreeMap<>();
         Optional<String> firstGap = Optional.empty();

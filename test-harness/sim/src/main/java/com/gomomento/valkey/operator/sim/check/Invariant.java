@@ -60,9 +60,9 @@ public abstract class Invariant {
     public void afterCommand(ValkeyAction action, Server server) {}
 
     /** An operator is about to end a standalone server without waiting for its replicas. */
-public void stops(Roster.Instance instance) {}
+    public void stops(Roster.Instance instance) {}
 
-/** A process is about to end. */
+    /** A process is about to end. */
     public void ending(Roster.Instance instance) {}
 
     /** The kernel is about to kill a process, because its container holds more memory than it may. */

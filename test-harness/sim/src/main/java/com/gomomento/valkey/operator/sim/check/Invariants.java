@@ -1,11 +1,11 @@
 package com.gomomento.valkey.operator.sim.check;
-import com.gomomento.valkey.operator.sim.kubernetes.WriteListener.Verb;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener.Verb;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,7 +43,11 @@ public final class Invariants implements WriteListener {
                 new HonestStatus(truth),
                 new Secrecy(truth),
                 new RoomForCopies(truth),
-                new UsersInForce(truth), new OnePrimary(truth), new NewerData(truth), new ClosedToStrangers(truth), new AnnouncedPorts(truth, alone));
+                new UsersInForce(truth),
+                new OnePrimary(truth),
+                new NewerData(truth),
+                new ClosedToStrangers(truth),
+                new AnnouncedPorts(truth, alone));
     }
 
     /** Checks one more from now on. */
@@ -89,9 +93,11 @@ public final class Invariants implements WriteListener {
     }
 
     /** An operator is about to end a standalone server without waiting for its replicas. */
-public void stops(Roster.Instance instance) { all.forEach(invariant -> invariant.stops(instance)); }
+    public void stops(Roster.Instance instance) {
+        all.forEach(invariant -> invariant.stops(instance));
+    }
 
-/** A process is about to end. */
+    /** A process is about to end. */
     public void ending(Roster.Instance instance) {
         all.forEach(invariant -> invariant.ending(instance));
     }

@@ -1,10 +1,11 @@
 package com.gomomento.valkey.operator.sim.check;
-import com.gomomento.valkey.operator.sim.valkey.Standalone;
-import com.gomomento.valkey.operator.sim.valkey.Server;
-import java.util.Objects;
+
 import com.gomomento.valkey.operator.core.model.NodeId;
-import java.util.Map;
+import com.gomomento.valkey.operator.sim.valkey.Server;
+import com.gomomento.valkey.operator.sim.valkey.Standalone;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * S23: a standalone server never copies one whose data is from an earlier term, or that has none. An operator ends the primary of the
@@ -16,14 +17,18 @@ final class NewerData extends Invariant {
 
     private final Map<NodeId, Long> terms = new HashMap<>();
 
-    NewerData(Truth truth) { super("S23 Newer data", truth); }
+    NewerData(Truth truth) {
+        super("S23 Newer data", truth);
+    }
 
     @Override
     public void moment() {
         for (Server server : truth().network().running()) {
             server.standalone().map(Standalone::termOfData).ifPresent(term -> {
                 long before = Objects.requireNonNullElse(terms.put(server.id(), term), 0L);
-                check(term >= before, () -> server + " had data of term " + before + ", and has copied that of term " + term);
+                check(
+                        term >= before,
+                        () -> server + " had data of term " + before + ", and has copied that of term " + term);
             });
         }
     }
@@ -31,10 +36,12 @@ final class NewerData extends Invariant {
     @Override
     public void stops(Roster.Instance instance) {
         Server stopped = instance.server();
-        check(truth().roster().all().stream()
+        check(
+                truth().roster().all().stream()
                         .filter(other -> other.clusterUid().equals(instance.clusterUid()) && !other.equals(instance))
                         .map(Roster.Instance::server)
-                        .anyMatch(other -> other.configEpoch() >= stopped.configEpoch() || (other.hasEnded() && other.answeredWithin(UNSEEN_MILLIS))
+                        .anyMatch(other -> other.configEpoch() >= stopped.configEpoch()
+                                || (other.hasEnded() && other.answeredWithin(UNSEEN_MILLIS))
                                 || other.keys().equals(stopped.keys())),
                 "an operator stops " + instance + ", which has writes that no other server has");
     }

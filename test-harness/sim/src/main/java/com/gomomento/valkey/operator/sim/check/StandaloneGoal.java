@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.sim.check;
-import com.gomomento.valkey.operator.sim.kubernetes.Stored;
-import java.util.Set;
+
 import com.gomomento.valkey.operator.core.model.ServiceName;
-import java.util.Optional;
-import java.util.List;
-import java.util.stream.Collectors;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Checks that the servers and the Services of a standalone cluster are as they should be. */
 final class StandaloneGoal {
@@ -14,7 +15,9 @@ final class StandaloneGoal {
 
     /** Returns what is wrong with these servers. */
     static Optional<String> ofServers(List<Roster.Instance> processes) {
-        List<Roster.Instance> primaries = processes.stream().filter(process -> !process.server().serves().isEmpty()).toList();
+        List<Roster.Instance> primaries = processes.stream()
+                .filter(process -> !process.server().serves().isEmpty())
+                .toList();
         if (primaries.size() != 1) {
             return Optional.of("its primaries are " + primaries);
         }
@@ -33,9 +36,15 @@ final class StandaloneGoal {
                     .filter(process -> process.server().serves().isEmpty() == (name == ServiceName.REPLICAS))
                     .map(process -> process.server().ip())
                     .collect(Collectors.toSet());
-            Set<String> named = objects.slice(name).map(slice -> Set.copyOf(slice.pods().values())).orElse(Set.of());
-            if (!named.equals(wanted) || !objects.service(name).map(ClientObject.Service::options).equals(Optional.of(cluster.cluster().spec().reach().service()))) {
-                return Optional.of("its Service " + name + " is " + objects.service(name) + " and leads to " + named + " in place of " + wanted);
+            Set<String> named = objects.slice(name)
+                    .map(slice -> Set.copyOf(slice.pods().values()))
+                    .orElse(Set.of());
+            if (!named.equals(wanted)
+                    || !objects.service(name)
+                            .map(ClientObject.Service::options)
+                            .equals(Optional.of(cluster.cluster().spec().reach().service()))) {
+                return Optional.of("its Service " + name + " is " + objects.service(name) + " and leads to " + named
+                        + " in place of " + wanted);
             }
         }
         return Optional.empty();

@@ -1,21 +1,21 @@
 package com.gomomento.valkey.operator.sim.check;
-import java.util.stream.Stream;
-import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The models of one world, for everything that checks them.
@@ -48,11 +48,12 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
     }
 
     /** Returns the objects by which clients find a cluster. */
-public ClientObjects clientObjects(String clusterUid) {
-    return SimKubernetesPort.clientObjects(Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> owned(kind, clusterUid).stream()));
-}
+    public ClientObjects clientObjects(String clusterUid) {
+        return SimKubernetesPort.clientObjects(
+                Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> owned(kind, clusterUid).stream()));
+    }
 
-/**
+    /**
      * True if a pod should have ended more than 10 s ago, but nobody can confirm it: its Kubernetes node is dead or cut off. A
      * cluster can be complete without such a pod, and without one that only the garbage collector calls Failed.
      */

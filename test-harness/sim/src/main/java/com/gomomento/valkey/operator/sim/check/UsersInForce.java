@@ -1,8 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
-import com.gomomento.valkey.operator.core.declare.UserDeclaration;
-import java.util.stream.Stream;
-import java.util.List;
 
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -10,9 +8,11 @@ import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Acl;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** S21: no operator writes a file that servers refuse. In the end, just the users of the spec are connected or can connect. */
 public final class UsersInForce extends Invariant {
@@ -31,10 +31,14 @@ public final class UsersInForce extends Invariant {
     /** Returns a sentence about the first server whose users differ from its spec. */
     public static Optional<String> firstGap(Truth truth) {
         for (Stored cluster : truth.clusters()) {
-List<UserDeclaration> shared = truth.api().get(ObjectKey.catalog(Kind.CONFIG, cluster.cluster().spec().config()))
-.flatMap(config -> ((Content.Config) config.content()).config().acl()).orElse(List.of());
-Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream()).toList())
-.filter(users -> !users.isEmpty())
+            List<UserDeclaration> shared = truth.api()
+                    .get(ObjectKey.catalog(Kind.CONFIG, cluster.cluster().spec().config()))
+                    .flatMap(config ->
+                            ((Content.Config) config.content()).config().acl())
+                    .orElse(List.of());
+            Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream())
+                            .toList())
+                    .filter(users -> !users.isEmpty())
                     .map(users -> users.stream()
                             .flatMap(user -> user.passwordHashes().stream().map(hash -> user.username() + " #" + hash))
                             .collect(Collectors.toSet()))

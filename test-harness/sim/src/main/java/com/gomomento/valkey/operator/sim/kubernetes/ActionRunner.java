@@ -1,13 +1,13 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
@@ -58,20 +58,25 @@ final class ActionRunner {
     }
 
     ActionResult run(ClusterDeclaration owner, ClientAction action) {
-    ObjectKey key = ObjectKey.forClients(owner.key(), action.object());
-    return switch (action) {
-        case ClientAction.Delete(ClientObject _, String uid) -> writer.delete(owner, key, uid, 0);
-        case ClientAction.Write(ClientObject object, Optional<String> version) when version.isPresent() ->
-            writer.mergeUnchanged(key, Long.parseLong(version.get()), content -> new Content.ForClients(object, ((Content.ForClients) content).address()));
-        case ClientAction.Write(ClientObject object, Optional<String> _) -> switch (writer.create(owner, key, new Content.ForClients(object, Optional.empty()))) {
-            case OwnedWriter.Made _ -> new ActionResult.Applied();
-            case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
-            case OwnedWriter.Failed(ActionResult result) -> result;
+        ObjectKey key = ObjectKey.forClients(owner.key(), action.object());
+        return switch (action) {
+            case ClientAction.Delete(ClientObject _, String uid) -> writer.delete(owner, key, uid, 0);
+            case ClientAction.Write(ClientObject object, Optional<String> version)
+            when version.isPresent() ->
+                writer.mergeUnchanged(
+                        key,
+                        Long.parseLong(version.get()),
+                        content -> new Content.ForClients(object, ((Content.ForClients) content).address()));
+            case ClientAction.Write(ClientObject object, Optional<String> _) ->
+                switch (writer.create(owner, key, new Content.ForClients(object, Optional.empty()))) {
+                    case OwnedWriter.Made _ -> new ActionResult.Applied();
+                    case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
+                    case OwnedWriter.Failed(ActionResult result) -> result;
+                };
         };
-    };
-}
+    }
 
-ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
+    ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         ObjectKey key = ObjectKey.cluster(owner.key());
         ActionResult last = new ActionResult.Rejected(key + " is gone");
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -1,15 +1,15 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
-import com.gomomento.valkey.operator.core.declare.UserDeclaration;
-import com.gomomento.valkey.operator.core.model.SecretText;
-import com.gomomento.valkey.operator.core.model.Reach;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
@@ -78,25 +78,39 @@ public sealed interface Content {
      * @param reach {@code spec.mode}, {@code spec.service} and {@code spec.external}
      */
     record Spec(
-            String config, int shards, int replicasPerShard, SortedMap<String, String> podAnnotations, boolean paused, Reach reach) {
-/** Copies the map. */
-public Spec { podAnnotations = Check.sortedCopy(podAnnotations); }
+            String config,
+            int shards,
+            int replicasPerShard,
+            SortedMap<String, String> podAnnotations,
+            boolean paused,
+            Reach reach) {
+        /** Copies the map. */
+        public Spec {
+            podAnnotations = Check.sortedCopy(podAnnotations);
+        }
 
-/** Creates the spec of a sharded cluster that only pods reach. */
-public Spec(String config, int shards, int replicasPerShard, SortedMap<String, String> podAnnotations, boolean paused) {
-    this(config, shards, replicasPerShard, podAnnotations, paused, Reach.DEFAULT);
-}
+        /** Creates the spec of a sharded cluster that only pods reach. */
+        public Spec(
+                String config,
+                int shards,
+                int replicasPerShard,
+                SortedMap<String, String> podAnnotations,
+                boolean paused) {
+            this(config, shards, replicasPerShard, podAnnotations, paused, Reach.DEFAULT);
+        }
 
-/** Returns a copy with another mode and other Services. */
-public Spec with(Reach other) { return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other); }
+        /** Returns a copy with another mode and other Services. */
+        public Spec with(Reach other) {
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other);
+        }
 
-/** Returns {@code spec.acl}. Users who open a cluster to the outside add a user in the same edit, and remove both together. */
-public List<UserDeclaration> acl() {
-    return reach.service().isExposed() || reach.external().isPresent()
-        ? List.of(new UserDeclaration("outside", List.of(SecretText.of("outside").sha256Hex()), List.of()))
-        : List.of();
-}
-
+        /** Returns {@code spec.acl}. Users who open a cluster to the outside add a user in the same edit, and remove both together. */
+        public List<UserDeclaration> acl() {
+            return reach.service().isExposed() || reach.external().isPresent()
+                    ? List.of(new UserDeclaration(
+                            "outside", List.of(SecretText.of("outside").sha256Hex()), List.of()))
+                    : List.of();
+        }
     }
 
     /** The earlier name of {@link Spec}, with the same components. It stays for the programs that use it. */
@@ -268,9 +282,9 @@ public List<UserDeclaration> acl() {
     record Service() implements Content {}
 
     /** An object by which clients find a cluster, with the address of a Service's load balancer. */
-record ForClients(ClientObject object, Optional<String> address) implements Content {}
+    record ForClients(ClientObject object, Optional<String> address) implements Content {}
 
-/** The ConfigMap with {@code valkey.conf}. */
+    /** The ConfigMap with {@code valkey.conf}. */
     record ServerConfig(String file) implements Content {}
 
     /** The Secret with the passwords of the internal users. */

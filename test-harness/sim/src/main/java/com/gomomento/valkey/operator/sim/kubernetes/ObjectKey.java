@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 /**
  * The kind, namespace and name of an object.
@@ -38,15 +38,15 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
     }
 
     /** EndpointSlices share the kind and the watch of Services here. */
-static ObjectKey forClients(ClusterKey cluster, ClientObject object) {
-    return switch (object) {
-        case ClientObject.Service _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
-        case ClientObject.EndpointSlice _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
-        case ClientObject.Connection _ -> of(Kind.CONFIG_MAP, cluster, "-" + object.suffix());
-    };
-}
+    static ObjectKey forClients(ClusterKey cluster, ClientObject object) {
+        return switch (object) {
+            case ClientObject.Service _ -> of(Kind.SERVICE, cluster, "-" + object.suffix());
+            case ClientObject.EndpointSlice _ -> of(Kind.SERVICE, cluster, "-" + object.suffix() + ".slice");
+            case ClientObject.Connection _ -> of(Kind.CONFIG_MAP, cluster, "-" + object.suffix());
+        };
+    }
 
-static ObjectKey budget(ClusterKey cluster) {
+    static ObjectKey budget(ClusterKey cluster) {
         return of(Kind.DISRUPTION_BUDGET, cluster, "");
     }
 

@@ -67,19 +67,19 @@ final class OwnedWriter {
     }
 
     /** Changes an object only if nobody has since it was read. Otherwise reads it again. */
-ActionResult mergeUnchanged(ObjectKey key, long version, UnaryOperator<Content> how) {
-    Reply reply = api.updateStatus(key, version, how);
-    if (reply instanceof Reply.Conflict || reply instanceof Reply.NotFound) {
-        Optional<Stored> known = mirror.get(key);
-        if (fetch(key) instanceof Reply.NotFound) {
-            known.ifPresent(gone -> mirror.of(key.kind()).knownGone(key, gone.uid()));
+    ActionResult mergeUnchanged(ObjectKey key, long version, UnaryOperator<Content> how) {
+        Reply reply = api.updateStatus(key, version, how);
+        if (reply instanceof Reply.Conflict || reply instanceof Reply.NotFound) {
+            Optional<Stored> known = mirror.get(key);
+            if (fetch(key) instanceof Reply.NotFound) {
+                known.ifPresent(gone -> mirror.of(key.kind()).knownGone(key, gone.uid()));
+            }
+            return new ActionResult.AlreadyDone();
         }
-        return new ActionResult.AlreadyDone();
+        return written(key, () -> reply);
     }
-    return written(key, () -> reply);
-}
 
-/** Resizes a running pod only if nobody has changed it since it was read. */
+    /** Resizes a running pod only if nobody has changed it since it was read. */
     ActionResult resize(ObjectKey key, long version, Limits limits) {
         Reply reply = api.resize(key, version, limits);
         if (reply instanceof Reply.Conflict) {

@@ -1,28 +1,28 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
-import com.gomomento.valkey.operator.core.model.Reach;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
-import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
-import com.gomomento.valkey.operator.core.observe.ClientObjects;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -94,11 +94,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
-public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
-    return actions.stream().map(action -> runner.run(owner, action)).toList();
-}
+    public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
+        return actions.stream().map(action -> runner.run(owner, action)).toList();
+    }
 
-@Override
+    @Override
     public boolean refresh(ClusterDeclaration cluster) {
         return Stream.of(
                         ObjectKey.cluster(cluster.key()),
@@ -141,12 +141,14 @@ public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientA
                 own(ObjectKey.budget(key), uid)
                         .map(SimKubernetesPort::minAvailable)
                         .orElse(OptionalInt.empty()));
-        ClientObjects forClients = clientObjects(Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> mirror.ownedBy(kind, uid).stream()));
-// Other worlds do without the ConfigMap for applications, which would only make each of them longer.
-if (!cluster.cluster().spec().reach().equals(Reach.DEFAULT) || !forClients.byKey().isEmpty()) {
-    view = view.withClientObjects(forClients);
-}
-return new Present(
+        ClientObjects forClients = clientObjects(
+                Stream.of(Kind.SERVICE, Kind.CONFIG_MAP).flatMap(kind -> mirror.ownedBy(kind, uid).stream()));
+        // Other worlds do without the ConfigMap for applications, which would only make each of them longer.
+        if (!cluster.cluster().spec().reach().equals(Reach.DEFAULT)
+                || !forClients.byKey().isEmpty()) {
+            view = view.withClientObjects(forClients);
+        }
+        return new Present(
                 declaration(key, cluster),
                 mirror.catalog(),
                 view.withSurroundings(nodes.surroundings()),
@@ -154,32 +156,36 @@ return new Present(
     }
 
     /** Returns those of these objects by which clients find a cluster. */
-public static ClientObjects clientObjects(Stream<Stored> objects) {
-    return ClientObjects.of(objects
-            .flatMap(stored -> stored.content() instanceof Content.ForClients(ClientObject object, Optional<String> address)
-                    ? Stream.of(new ClientObjects.Seen(object, stored.uid(), Long.toString(stored.version()), true, address)) : Stream.empty())
-            .toList());
-}
+    public static ClientObjects clientObjects(Stream<Stored> objects) {
+        return ClientObjects.of(objects.flatMap(stored ->
+                        stored.content() instanceof Content.ForClients(ClientObject object, Optional<String> address)
+                                ? Stream.of(new ClientObjects.Seen(
+                                        object, stored.uid(), Long.toString(stored.version()), true, address))
+                                : Stream.empty())
+                .toList());
+    }
 
-/** Converts a ValkeyCluster to the type that the core uses. */
+    /** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
         return new ClusterDeclaration(
-                key,
-                cluster.uid(),
-                content.generation(),
-                cluster.terminating(),
-                content.formedAt(),
-                content.spec().config(),
-                content.spec().shards(),
-                content.spec().replicasPerShard(), content.spec().acl(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Check.sortedCopy(Map.of()),
-                List.of(),
-                content.spec().podAnnotations(),
-                content.spec().paused()).withReach(content.spec().reach());
+                        key,
+                        cluster.uid(),
+                        content.generation(),
+                        cluster.terminating(),
+                        content.formedAt(),
+                        content.spec().config(),
+                        content.spec().shards(),
+                        content.spec().replicasPerShard(),
+                        content.spec().acl(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        Check.sortedCopy(Map.of()),
+                        List.of(),
+                        content.spec().podAnnotations(),
+                        content.spec().paused())
+                .withReach(content.spec().reach());
     }
 
     /** Returns the limits that Kubernetes makes of these quantities. */

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.run;
-import com.gomomento.valkey.operator.sim.world.Scenarios;
-import com.gomomento.valkey.operator.sim.world.Scenario;
 
+import com.gomomento.valkey.operator.sim.world.Scenario;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +22,11 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
 
     static final String SHARDED = "sharded";
 
-private static final long DEFAULT_SEEDS = 300;
+    private static final long DEFAULT_SEEDS = 300;
     private static final long NANOS_PER_MINUTE = 60_000_000_000L;
     private static final Set<String> FLAGS = Set.of("--trace", "--probe", "--small-scope");
-    private static final Set<String> VALUES = Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story", "--worlds");
+    private static final Set<String> VALUES =
+            Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story", "--worlds");
 
     static Arguments read(String... args) {
         Arguments read = new Arguments(new TreeSet<>(), new TreeMap<>());
@@ -64,18 +65,22 @@ private static final long DEFAULT_SEEDS = 300;
     }
 
     /** Returns the scenario of a seed, for the kind of clusters that {@code --worlds} names. */
-Scenario draw(long seed) {
-    return switch (worlds()) {
-        case SHARDED -> Scenarios.draw(seed);
-        case "standalone" -> Scenarios.drawStandalone(seed);
-        case "external" -> Scenarios.drawExternal(seed);
-        default -> throw new IllegalArgumentException("--worlds is '" + worlds() + "', allowed are sharded, standalone and external");
-    };
-}
+    Scenario draw(long seed) {
+        return switch (worlds()) {
+            case SHARDED -> Scenarios.draw(seed);
+            case "standalone" -> Scenarios.drawStandalone(seed);
+            case "external" -> Scenarios.drawExternal(seed);
+            default ->
+                throw new IllegalArgumentException(
+                        "--worlds is '" + worlds() + "', allowed are sharded, standalone and external");
+        };
+    }
 
-String worlds() { return values.getOrDefault("--worlds", SHARDED); }
+    String worlds() {
+        return values.getOrDefault("--worlds", SHARDED);
+    }
 
-/** Returns the only seed to run. */
+    /** Returns the only seed to run. */
     OptionalLong seed() {
         return number("--seed");
     }

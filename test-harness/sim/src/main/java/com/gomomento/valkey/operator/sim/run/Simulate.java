@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.sim.run;
-import java.util.TreeSet;
 
 import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.scope.Scope;
@@ -9,7 +8,6 @@ import com.gomomento.valkey.operator.sim.world.Journeys;
 import com.gomomento.valkey.operator.sim.world.Probe;
 import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
-import com.gomomento.valkey.operator.sim.world.Scenarios;
 import com.gomomento.valkey.operator.sim.world.Trace;
 import java.io.PrintStream;
 import java.util.Iterator;
@@ -17,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /** Runs worlds from the command line. See {@code ./dev help}. */
@@ -136,8 +135,8 @@ public final class Simulate {
     }
 
     private boolean one(Arguments arguments) {
-long seed = arguments.seed().getAsLong();
-boolean trace = arguments.trace();
+        long seed = arguments.seed().getAsLong();
+        boolean trace = arguments.trace();
         Scenario scenario = arguments.draw(seed);
         Course.Result result = Course.run(scenario, trace);
         if (trace) {
@@ -176,7 +175,8 @@ boolean trace = arguments.trace();
             }
             next += SEEDS_AT_ONCE;
         }
-        SortedSet<String> neverReached = arguments.worlds().equals(Arguments.SHARDED) ? tally.neverReached() : new TreeSet<>();
+        SortedSet<String> neverReached =
+                arguments.worlds().equals(Arguments.SHARDED) ? tally.neverReached() : new TreeSet<>();
         double minutes = (System.nanoTime() - started) / 60e9;
         tally.print(out);
         neverReached.forEach(what -> out.println("never reached, though " + tally.seeds() + " worlds ran: " + what));
@@ -202,9 +202,10 @@ boolean trace = arguments.trace();
     }
 
     private void tell(Arguments arguments, Course.Result result, Violation violation) {
-long seed = result.scenario().seed();
+        long seed = result.scenario().seed();
         out.println("seed " + seed + " failed at "
                 + new Trace.Line(result.endedMillis(), "", "").toString().strip() + ": " + violation.getMessage());
-        out.println("  replay: ./dev sim --seed " + seed + " --trace" + (arguments.worlds().equals(Arguments.SHARDED) ? "" : " --worlds " + arguments.worlds()));
+        out.println("  replay: ./dev sim --seed " + seed + " --trace"
+                + (arguments.worlds().equals(Arguments.SHARDED) ? "" : " --worlds " + arguments.worlds()));
     }
 }

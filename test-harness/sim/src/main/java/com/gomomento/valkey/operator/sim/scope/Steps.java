@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.sim.scope;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
@@ -7,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView.Phase;
 import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Plan;

@@ -18,7 +18,7 @@ final class Configuration {
     private static final String MAXMEMORY = "maxmemory";
     private static final String COPY_DELAY = "repl-diskless-sync-delay";
     private static final String POLICY = "maxmemory-policy";
-static final String HOSTNAME = "cluster-announce-hostname";
+    static final String HOSTNAME = "cluster-announce-hostname";
 
     /** Directives that can be changed at run time, and the values that they accept. */
     private static final Map<String, Pattern> LIVE = Map.of(
@@ -34,7 +34,14 @@ static final String HOSTNAME = "cluster-announce-hostname";
             Pattern.compile("(\\w+ \\d+ \\d+ \\d+ ?)+"),
             "rdbcompression",
             Pattern.compile("yes|no"),
-            COPY_DELAY, Pattern.compile("\\d{1,9}"), HOSTNAME, Pattern.compile("[-.a-z0-9]+"), "cluster-announce-client-port", Pattern.compile("\\d{1,5}"), "cluster-preferred-endpoint-type", Pattern.compile("ip|hostname"));
+            COPY_DELAY,
+            Pattern.compile("\\d{1,9}"),
+            HOSTNAME,
+            Pattern.compile("[-.a-z0-9]+"),
+            "cluster-announce-client-port",
+            Pattern.compile("\\d{1,5}"),
+            "cluster-preferred-endpoint-type",
+            Pattern.compile("ip|hostname"));
 
     /** Directives that a server reads only when it starts. */
     private static final Set<String> IMMUTABLE = Set.of("tcp-backlog", "databases");

@@ -84,9 +84,11 @@ final class Replication {
     }
 
     /** Returns what stands for {@code master_replid}. */
-long history() { return history; }
+    long history() {
+        return history;
+    }
 
-boolean up() {
+    boolean up() {
         return state == State.UP;
     }
 
@@ -263,11 +265,12 @@ boolean up() {
     }
 
     /** A standalone replica looks for a dead primary until the operator says otherwise. Another cluster's server may get that address. */
-private boolean mayLogIn(Server primary) {
-    return server.standalone().isEmpty() || server.acl().list().replication().equals(primary.acl().list().replication());
-}
+    private boolean mayLogIn(Server primary) {
+        return server.standalone().isEmpty()
+                || server.acl().list().replication().equals(primary.acl().list().replication());
+    }
 
-private void beginCopy(long mine) {
+    private void beginCopy(long mine) {
         if (mine == attempt && source.isPresent() && network.reaches(server, source.get())) {
             state = State.SYNCING;
             if (network.now() - askedAt < source.get().copyDelayMillis()) {
@@ -305,7 +308,7 @@ private void beginCopy(long mine) {
             return;
         }
         server.standalone().ifPresent(own -> own.received(primary));
-history = theirs.history;
+        history = theirs.history;
         olderHistory = NO_HISTORY;
         state = State.UP;
         heardAt = network.now();

@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.sim.valkey;
-import java.util.SortedMap;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -11,6 +10,7 @@ import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Supplier;
 
 /**
@@ -40,7 +40,7 @@ public final class Server extends ServerProcess {
     private final Reports reports;
 
     private Optional<Standalone> standalone = Optional.empty();
-private boolean stateDirty = true;
+    private boolean stateDirty = true;
 
     Server(
             ValkeyNetwork network,
@@ -94,27 +94,29 @@ private boolean stateDirty = true;
     }
 
     /** Returns what only a server with {@code cluster-enabled no} has. */
-public Optional<Standalone> standalone() { return standalone; }
-
-@Override
-public void configure(SortedMap<String, String> directives) {
-    super.configure(directives);
-    if ("no".equals(directives.get("cluster-enabled"))) {
-        standalone = Optional.of(new Standalone(network, this));
+    public Optional<Standalone> standalone() {
+        return standalone;
     }
-}
 
-@Override
-public Reply configSet(SortedMap<String, String> changes) {
-    Reply reply = super.configSet(changes);
-    if (reply.done() && changes.containsKey(Configuration.HOSTNAME)) {
-        table.self.hostname = directives().getOrDefault(Configuration.HOSTNAME, "");
-        changed();
+    @Override
+    public void configure(SortedMap<String, String> directives) {
+        super.configure(directives);
+        if ("no".equals(directives.get("cluster-enabled"))) {
+            standalone = Optional.of(new Standalone(network, this));
+        }
     }
-    return reply;
-}
 
-// What an administrator reads
+    @Override
+    public Reply configSet(SortedMap<String, String> changes) {
+        Reply reply = super.configSet(changes);
+        if (reply.done() && changes.containsKey(Configuration.HOSTNAME)) {
+            table.self.hostname = directives().getOrDefault(Configuration.HOSTNAME, "");
+            changed();
+        }
+        return reply;
+    }
+
+    // What an administrator reads
 
     /**
      * Returns the answers to {@code MYID}, {@code CLUSTER NODES}, {@code CLUSTER INFO}, {@code INFO} and
@@ -348,7 +350,7 @@ public Reply configSet(SortedMap<String, String> changes) {
         migrations.beat();
         election.beat();
         standalone.ifPresent(Standalone::beat);
-if (stateDirty || !serving.ok()) {
+        if (stateDirty || !serving.ok()) {
             updateState();
         }
     }
@@ -362,7 +364,8 @@ if (stateDirty || !serving.ok()) {
         if (stateDirty) {
             updateState();
         }
-        return standalone.isPresent() || serving.ok(); }
+        return standalone.isPresent() || serving.ok();
+    }
 
     /** The table has changed, and the server's own state may depend on it. */
     void changed() {
@@ -371,7 +374,9 @@ if (stateDirty || !serving.ok()) {
     }
 
     boolean pausesWrites() {
-        return election.pausesWrites() || migrations.pausesWrites() || standalone.filter(Standalone::pausesWrites).isPresent();
+        return election.pausesWrites()
+                || migrations.pausesWrites()
+                || standalone.filter(Standalone::pausesWrites).isPresent();
     }
 
     @Override

@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.sim.valkey;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.core.model.SlotSet;
-import java.util.Set;
+
 import com.gomomento.valkey.operator.core.model.Role;
-import java.util.regex.Pattern;
-import java.util.OptionalLong;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What a server with {@code cluster-enabled no} does. For the checks, it counts as the owner of all slots while it takes writes. */
@@ -42,14 +43,26 @@ public final class Standalone {
     public StandaloneReport.Answer report(Set<String> asked) {
         NodeReport.Reachable all = server.report(asked);
         long quiet = server.replication().dataAgeMillis();
-        return new StandaloneReport.Answer(all.id(), all.version(),
-                all.replication().map(link -> link.up() && quiet > OUT_OF_TOUCH_MILLIS + ACKNOWLEDGE_MILLIS
-                        ? new NodeReport.ReplicaLink(false, false, OptionalLong.of(quiet / 1000), link.primaryHost()) : link),
-                all.offset(), Long.toHexString(server.replication().history()),
+        return new StandaloneReport.Answer(
+                all.id(),
+                all.version(),
+                all.replication()
+                        .map(link -> link.up() && quiet > OUT_OF_TOUCH_MILLIS + ACKNOWLEDGE_MILLIS
+                                ? new NodeReport.ReplicaLink(
+                                        false, false, OptionalLong.of(quiet / 1000), link.primaryHost())
+                                : link),
+                all.offset(),
+                Long.toHexString(server.replication().history()),
                 network.replicasOf(server).stream()
-                        .filter(replica -> !replica.inSyncWith(server) || replica.replication().dataAgeMillis() <= OUT_OF_TOUCH_MILLIS)
-                        .map(Server::ip).collect(Collectors.toSet()),
-                note, isStopping(), all.memory(), all.directives(), all.load());
+                        .filter(replica -> !replica.inSyncWith(server)
+                                || replica.replication().dataAgeMillis() <= OUT_OF_TOUCH_MILLIS)
+                        .map(Server::ip)
+                        .collect(Collectors.toSet()),
+                note,
+                isStopping(),
+                all.memory(),
+                all.directives(),
+                all.load());
     }
 
     /** Sets the directive that holds the operator's note. */
@@ -81,40 +94,58 @@ public final class Standalone {
     }
 
     /** {@code CLIENT KILL USER}: closes the operator's connections. */
-    public void closeConnections() { closings++; }
+    public void closeConnections() {
+        closings++;
+    }
 
     /** Returns how often that was done. A connection is open for as long as this stays the same. */
-    public long closings() { return closings; }
+    public long closings() {
+        return closings;
+    }
 
     /** {@code CLIENT PAUSE}; 0 ms is {@code CLIENT UNPAUSE}. */
-    public void pause(long millis) { pausedUntil = network.now() + millis; }
+    public void pause(long millis) {
+        pausedUntil = network.now() + millis;
+    }
 
     /** {@code SHUTDOWN NOSAVE}. It ends at once if the replicas have acknowledged everything. */
     public void shutdown() {
         if (!isStopping()) {
             stoppingSince = network.now();
-            acknowledgedAt = network.now() + (network.dice().chance(300) ? 0 : network.dice().below(ACKNOWLEDGE_MILLIS));
+            acknowledgedAt = network.now()
+                    + (network.dice().chance(300) ? 0 : network.dice().below(ACKNOWLEDGE_MILLIS));
             beat();
         }
     }
 
     /** {@code SHUTDOWN NOSAVE NOW}. */
-    public void shutdownNow() { network.exit(server); }
+    public void shutdownNow() {
+        network.exit(server);
+    }
 
     /** True once it has begun to shut down. */
-    public boolean isStopping() { return stoppingSince != Peer.NEVER; }
+    public boolean isStopping() {
+        return stoppingSince != Peer.NEVER;
+    }
 
     /** Returns the term in which its data was last written; 0 if it has none. Only checks can see that. */
-    public long termOfData() { return termOfData; }
+    public long termOfData() {
+        return termOfData;
+    }
 
     /** The server has caught up with this one, or copied it. */
-    void received(Server source) { termOfData = source.standalone().map(Standalone::termOfData).orElse(0L); }
+    void received(Server source) {
+        termOfData = source.standalone().map(Standalone::termOfData).orElse(0L);
+    }
 
-    boolean pausesWrites() { return isStopping() || network.now() < pausedUntil; }
+    boolean pausesWrites() {
+        return isStopping() || network.now() < pausedUntil;
+    }
 
     void beat() {
         boolean acknowledged = network.now() >= acknowledgedAt
-                && network.replicasOf(server).stream().allMatch(replica -> replica.answers() && replica.offset() == server.offset());
+                && network.replicasOf(server).stream()
+                        .allMatch(replica -> replica.answers() && replica.offset() == server.offset());
         if (isStopping() && (acknowledged || network.now() - stoppingSince >= SHUTDOWN_MILLIS)) {
             shutdownNow();
         }

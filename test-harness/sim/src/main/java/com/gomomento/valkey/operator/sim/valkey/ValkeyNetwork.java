@@ -42,7 +42,7 @@ public final class ValkeyNetwork {
     private Optional<Partition> partition = Optional.empty();
     private List<Server> running = List.of();
     private Consumer<Server> exits = this::kill;
-private boolean beating;
+    private boolean beating;
     private int firstInRound;
     private long bytesPerKey = SMALL_KEY_BYTES;
 
@@ -119,11 +119,15 @@ private boolean beating;
     }
 
     /** Tells {@code kubelet} of each process that ends by itself. It has to {@link #kill} it. */
-public void onExit(Consumer<Server> kubelet) { exits = kubelet; }
+    public void onExit(Consumer<Server> kubelet) {
+        exits = kubelet;
+    }
 
-void exit(Server server) { exits.accept(server); }
+    void exit(Server server) {
+        exits.accept(server);
+    }
 
-/** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
+    /** Ends the links of a primary's replicas ({@code CLIENT KILL TYPE replica}). They connect again by themselves. */
     public void dropReplicas(Server primary) {
         replicasOf(primary).forEach(replica -> replica.replication().disconnect());
     }

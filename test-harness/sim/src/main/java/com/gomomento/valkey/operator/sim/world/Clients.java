@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.model.ServiceName;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Roster;
@@ -69,7 +69,9 @@ final class Clients {
         versions++;
         Optional<Server> server = Optional.ofNullable(ipOfSlot.get(slot))
                 .flatMap(world.network()::at)
-                .or(() -> object.cluster().spec().reach().isStandalone() ? throughService(object.uid()) : anybody(object.uid()));
+                .or(() -> object.cluster().spec().reach().isStandalone()
+                        ? throughService(object.uid())
+                        : anybody(object.uid()));
         boolean asking = false;
         for (int i = 0; i < REDIRECTIONS && server.isPresent(); i++) {
             Reply reply = asking
@@ -112,11 +114,15 @@ final class Clients {
     }
 
     /** A connection that is open stays where it is, whatever the Service says by then. */
-private Optional<Server> throughService(String clusterUid) {
-    return world.truth().clientObjects(clusterUid).slice(ServiceName.PRIMARY).flatMap(slice -> slice.pods().values().stream().findFirst()).flatMap(world.network()::at);
-}
+    private Optional<Server> throughService(String clusterUid) {
+        return world.truth()
+                .clientObjects(clusterUid)
+                .slice(ServiceName.PRIMARY)
+                .flatMap(slice -> slice.pods().values().stream().findFirst())
+                .flatMap(world.network()::at);
+    }
 
-private Optional<Server> anybody(String clusterUid) {
+    private Optional<Server> anybody(String clusterUid) {
         List<Roster.Instance> processes = world.roster().existing(clusterUid);
         return processes.isEmpty()
                 ? Optional.empty()

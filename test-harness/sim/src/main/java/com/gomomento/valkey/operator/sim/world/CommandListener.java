@@ -19,9 +19,9 @@ interface CommandListener {
     /** An operator has told a server to change or load its users. */
     default void changedUsers(Server server) {}
 
-/** A command has taken effect on a standalone server, and no action of a sharded cluster is like it. */
-default void toldStandalone(String command, Server server) {}
+    /** A command has taken effect on a standalone server, and no action of a sharded cluster is like it. */
+    default void toldStandalone(String command, Server server) {}
 
-/** An operator is about to end a standalone server without waiting for its replicas. */
-default void stops(Server server) {}
+    /** An operator is about to end a standalone server without waiting for its replicas. */
+    default void stops(Server server) {}
 }

@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.sim.valkey.Standalone;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -14,6 +13,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Ports;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import com.gomomento.valkey.operator.sim.valkey.Standalone;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -99,7 +99,9 @@ final class Faults {
                     WISH_SHARDS,
                     WISH_TEMPLATE,
                     WISH_MEMORY,
-                    WISH_POISON, WISH_OUTSIDE, WISH_DIRECTIVE -> users.change(happening.kind(), dice);
+                    WISH_POISON,
+                    WISH_OUTSIDE,
+                    WISH_DIRECTIVE -> users.change(happening.kind(), dice);
         }
     }
 
@@ -238,10 +240,10 @@ final class Faults {
         }
         Roster.Instance replica = dice.pick(replicas);
         if (replica.server().standalone().isPresent()) {
-    byHand(dice.pick(processes), dice);
-    return;
-}
-List<Roster.Instance> others = processes.stream()
+            byHand(dice.pick(processes), dice);
+            return;
+        }
+        List<Roster.Instance> others = processes.stream()
                 .filter(process -> !process.shard().equals(replica.shard()) && owns(process))
                 .toList();
         if (others.isEmpty() || dice.chance(400)) {
@@ -260,22 +262,22 @@ List<Roster.Instance> others = processes.stream()
     }
 
     /** Somebody promotes a standalone replica, makes a server follow an address at which nothing listens, or erases the note of the primary. */
-private void byHand(Roster.Instance process, Dice dice) {
-    Standalone server = process.server().standalone().orElseThrow();
-    world.invariants().touched(process);
-    if (dice.chance(400)) {
-        tell("somebody has " + process + " follow nobody's address");
-        server.replicaOf("192.0.2.1");
-    } else if (owns(process)) {
-        tell("somebody erases the note of " + process);
-        server.note("");
-    } else {
-        tell("somebody promotes " + process);
-        server.lead();
+    private void byHand(Roster.Instance process, Dice dice) {
+        Standalone server = process.server().standalone().orElseThrow();
+        world.invariants().touched(process);
+        if (dice.chance(400)) {
+            tell("somebody has " + process + " follow nobody's address");
+            server.replicaOf("192.0.2.1");
+        } else if (owns(process)) {
+            tell("somebody erases the note of " + process);
+            server.note("");
+        } else {
+            tell("somebody promotes " + process);
+            server.lead();
+        }
     }
-}
 
-private void falseAlarm(Dice dice) {
+    private void falseAlarm(Dice dice) {
         List<Server> primaries = world.network().running().stream()
                 .filter(server -> !server.serves().isEmpty())
                 .toList();

@@ -105,9 +105,9 @@ public record Happening(long atMillis, Kind kind, long salt) {
         DELETE_NODE,
         /**
          * The pods of a Kubernetes node can't reach the others for a while. Each operator is on either side, and all kubelets go on reporting. */
-PARTITION,
-/** The user opens a cluster to clients outside of Kubernetes, or closes it again. */
-WISH_OUTSIDE
+        PARTITION,
+        /** The user opens a cluster to clients outside of Kubernetes, or closes it again. */
+        WISH_OUTSIDE
     }
 
     @Override

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Reach;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,12 +28,19 @@ public final class Journeys {
         all.put("quorum", journey(ATOMIC, 3, 1, List.of(at(Happening.Kind.KILL_MAJORITY, 1))));
         all.put("lost shard", journey(ATOMIC, 3, 0, List.of(at(Happening.Kind.KILL_SHARD, 1))));
         all.put("standalone roll", standalone(ATOMIC, 0, Happening.Kind.WISH_TEMPLATE));
-all.put("standalone failover", standalone(KEY_BY_KEY, 2, Happening.Kind.KILL_MAJORITY));
-return all; }
+        all.put("standalone failover", standalone(KEY_BY_KEY, 2, Happening.Kind.KILL_MAJORITY));
+        return all;
+    }
 
-private static Scenario standalone(String version, int replicas, Happening.Kind kind) {
-    return new Scenario(1, 1, 3, List.of(new Scenario.ClusterPlan(CACHE, version, 1, replicas, Reach.STANDALONE)), List.of(at(kind, 1)), STANDS_MILLIS + 1);
-}
+    private static Scenario standalone(String version, int replicas, Happening.Kind kind) {
+        return new Scenario(
+                1,
+                1,
+                3,
+                List.of(new Scenario.ClusterPlan(CACHE, version, 1, replicas, Reach.STANDALONE)),
+                List.of(at(kind, 1)),
+                STANDS_MILLIS + 1);
+    }
 
     private static Scenario journey(String version, int shards, int replicas, List<Happening> happenings) {
         return new Scenario(

@@ -87,15 +87,17 @@ final class OperatorHost {
             }
 
             @Override
-public void toldStandalone(String command, Server server) {
-    inner.toldStandalone(command, server);
-    countWrite();
-}
+            public void toldStandalone(String command, Server server) {
+                inner.toldStandalone(command, server);
+                countWrite();
+            }
 
-@Override
-public void stops(Server server) { inner.stops(server); }
+            @Override
+            public void stops(Server server) {
+                inner.stops(server);
+            }
 
-@Override
+            @Override
             public void changedUsers(Server server) {
                 inner.changedUsers(server);
                 countWrite();

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Reach;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,9 +43,11 @@ public record Scenario(
      * @param reach its mode, and its Services
      */
     public record ClusterPlan(ClusterKey key, String version, int shards, int replicas, Reach reach) {
-/** Creates the plan of a sharded cluster that only pods reach. */
-public ClusterPlan(ClusterKey key, String version, int shards, int replicas) { this(key, version, shards, replicas, Reach.DEFAULT); }
-}
+        /** Creates the plan of a sharded cluster that only pods reach. */
+        public ClusterPlan(ClusterKey key, String version, int shards, int replicas) {
+            this(key, version, shards, replicas, Reach.DEFAULT);
+        }
+    }
 
     /** Creates a scenario without a probe, and with servers that are nearly empty. */
     public Scenario(

@@ -1,8 +1,7 @@
 package com.gomomento.valkey.operator.sim.world;
-import java.util.function.UnaryOperator;
-import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
 import com.gomomento.valkey.operator.sim.valkey.Workload;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Draws scenarios from seeds. Each seed allows only some kinds of happenings (swarm testing). A world with all of them
@@ -37,7 +37,7 @@ public final class Scenarios {
     private static final boolean WITH_FULL_SERVERS = Boolean.getBoolean("full-servers");
 
     private static final int FULL_PER_MILLE = 250;
-private static final long OF_REACH = 0x5eed;
+    private static final long OF_REACH = 0x5eed;
     private static final long MEBIBYTE = 1 << 20;
     private static final int ALLOWED_PER_MILLE = 300;
     private static final int ADDED_PER_MILLE = 120;
@@ -60,28 +60,46 @@ private static final long OF_REACH = 0x5eed;
     }
 
     /** Returns a scenario with the faults of a seed, and with standalone clusters. A quarter of them have full servers. */
-public static Scenario drawStandalone(long seed) {
-    return reaching(drawWithMemory(seed), plan -> new Scenario.ClusterPlan(plan.key(), plan.version(), 1, plan.replicas(), Reach.STANDALONE));
-}
-
-/** Returns a scenario with the faults of a seed, and with sharded clusters that are open to clients outside of Kubernetes at first. */
-public static Scenario drawExternal(long seed) {
-    return reaching(drawEmpty(seed), plan -> new Scenario.ClusterPlan(plan.key(), VERSIONS.getLast(), Math.min(3, plan.shards()), plan.replicas(), Users.toggled(Reach.DEFAULT)));
-}
-
-private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.ClusterPlan> how) {
-    Dice dice = new Dice(scenario.seed() ^ OF_REACH);
-    List<Happening> happenings = new ArrayList<>(scenario.happenings());
-    for (Kind kind : List.of(Kind.WISH_OUTSIDE, Kind.WISH_OUTSIDE, Kind.KILL_SERVER, Kind.WISH_TEMPLATE, Kind.CRASH_IN_WRITE)) {
-        if (dice.chance(ALLOWED_PER_MILLE)) {
-            happenings.add(new Happening(scenario.healMillis() - dice.between(1, CHAOS_MILLIS), kind, dice.next()));
-        }
+    public static Scenario drawStandalone(long seed) {
+        return reaching(
+                drawWithMemory(seed),
+                plan -> new Scenario.ClusterPlan(plan.key(), plan.version(), 1, plan.replicas(), Reach.STANDALONE));
     }
-    happenings.sort(Comparator.comparingLong(Happening::atMillis));
-    return new Scenario(scenario.seed(), scenario.operators(), scenario.machines(), scenario.clusters().stream().map(how).toList(), happenings, scenario.healMillis(), scenario.probe(), scenario.memory());
-}
 
-/** Fills the servers of a scenario, and adds what can happen to their memory. */
+    /** Returns a scenario with the faults of a seed, and with sharded clusters that are open to clients outside of Kubernetes at first. */
+    public static Scenario drawExternal(long seed) {
+        return reaching(
+                drawEmpty(seed),
+                plan -> new Scenario.ClusterPlan(
+                        plan.key(),
+                        VERSIONS.getLast(),
+                        Math.min(3, plan.shards()),
+                        plan.replicas(),
+                        Users.toggled(Reach.DEFAULT)));
+    }
+
+    private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.ClusterPlan> how) {
+        Dice dice = new Dice(scenario.seed() ^ OF_REACH);
+        List<Happening> happenings = new ArrayList<>(scenario.happenings());
+        for (Kind kind : List.of(
+                Kind.WISH_OUTSIDE, Kind.WISH_OUTSIDE, Kind.KILL_SERVER, Kind.WISH_TEMPLATE, Kind.CRASH_IN_WRITE)) {
+            if (dice.chance(ALLOWED_PER_MILLE)) {
+                happenings.add(new Happening(scenario.healMillis() - dice.between(1, CHAOS_MILLIS), kind, dice.next()));
+            }
+        }
+        happenings.sort(Comparator.comparingLong(Happening::atMillis));
+        return new Scenario(
+                scenario.seed(),
+                scenario.operators(),
+                scenario.machines(),
+                scenario.clusters().stream().map(how).toList(),
+                happenings,
+                scenario.healMillis(),
+                scenario.probe(),
+                scenario.memory());
+    }
+
+    /** Fills the servers of a scenario, and adds what can happen to their memory. */
     static Scenario fill(Scenario scenario, Dice dice) {
         boolean evicts = dice.chance(500);
         long bytes = (evicts ? 2_000 : dice.between(60, 180)) * MEBIBYTE;
@@ -125,7 +143,10 @@ private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.Clust
         Dice swarm = dice.split();
         List<Kind> allowed = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            if (!ADDED.contains(kind) && !OF_MEMORY.contains(kind) && kind != Kind.WISH_OUTSIDE && swarm.chance(ALLOWED_PER_MILLE)) {
+            if (!ADDED.contains(kind)
+                    && !OF_MEMORY.contains(kind)
+                    && kind != Kind.WISH_OUTSIDE
+                    && swarm.chance(ALLOWED_PER_MILLE)) {
                 allowed.add(kind);
             }
         }

@@ -1,6 +1,4 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.util.function.BiFunction;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
@@ -10,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
 import com.gomomento.valkey.operator.core.port.UsersPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * The servers as the loop of one operator sees them. Each question and each command takes time and may get lost.
@@ -49,7 +49,7 @@ final class SimValkeyPort implements ValkeyPort {
     private final CommandRunner elections;
     private final SimFailoverPort failovers;
     private final SimUsersPort users;
-private final SimStandalonePort standalone;
+    private final SimStandalonePort standalone;
 
     SimValkeyPort(
             ValkeyNetwork network,
@@ -68,7 +68,7 @@ private final SimStandalonePort standalone;
         this.commands = new CommandRunner(network, listener, this::exchange, Server.Failover.TAKEOVER);
         this.elections = new CommandRunner(network, listener, this::exchange, Server.Failover.FORCE);
         this.users = new SimUsersPort(this, listener);
-this.standalone = new SimStandalonePort(this, network, listener);
+        this.standalone = new SimStandalonePort(this, network, listener);
         this.failovers = new SimFailoverPort(this, network, timeline, life, weather);
     }
 
@@ -83,9 +83,11 @@ this.standalone = new SimStandalonePort(this, network, listener);
     }
 
     @Override
-public Optional<StandalonePort> standalone() { return Optional.of(standalone); }
+    public Optional<StandalonePort> standalone() {
+        return Optional.of(standalone);
+    }
 
-ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
+    ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
         return run(new TreeMap<>(Map.of(replica.name(), replica)), takeover, elections);
     }
 
@@ -99,11 +101,14 @@ ActionResult elect(Target replica, ValkeyAction.Failover takeover) {
     }
 
     @Override
-public SortedMap<NodeName, NodeReport> observe(List<Target> targets) { return observe(targets, (_, report) -> report); }
+    public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
+        return observe(targets, (_, report) -> report);
+    }
 
-/** Asks the targets. {@code read} is called at the moment at which each answers. */
-<R> SortedMap<NodeName, R> observe(List<Target> targets, BiFunction<Target, NodeReport, R> read) {
-pass(weather.latencyMillis(dice)); SortedMap<NodeName, R> reports = new TreeMap<>();
+    /** Asks the targets. {@code read} is called at the moment at which each answers. */
+    <R> SortedMap<NodeName, R> observe(List<Target> targets, BiFunction<Target, NodeReport, R> read) {
+        pass(weather.latencyMillis(dice));
+        SortedMap<NodeName, R> reports = new TreeMap<>();
         boolean silence = false;
         for (Target target : targets) {
             if (dice.chance(20)) {

@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.model.ServerVersion;
-import java.util.Map;
 
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,15 +21,16 @@ final class StartDirectives {
     }
 
     /** Returns what a server announces to clients at first. Servers before 9.0 can't announce a port for clients. */
-static Map<String, String> announced(Stored pod) {
-    Map<String, String> directives = new TreeMap<>(Map.of("cluster-announce-hostname", pod.pod().hostname(), "cluster-preferred-endpoint-type", "ip"));
-    if (ServerVersion.parse(pod.pod().version()).major() >= 9) {
-        directives.put("cluster-announce-client-port", "0");
+    static Map<String, String> announced(Stored pod) {
+        Map<String, String> directives = new TreeMap<>(
+                Map.of("cluster-announce-hostname", pod.pod().hostname(), "cluster-preferred-endpoint-type", "ip"));
+        if (ServerVersion.parse(pod.pod().version()).major() >= 9) {
+            directives.put("cluster-announce-client-port", "0");
+        }
+        return directives;
     }
-    return directives;
-}
 
-/** Returns {@code --maxmemory 1000 --save ""} as lines of a file. */
+    /** Returns {@code --maxmemory 1000 --save ""} as lines of a file. */
     private static String arguments(List<String> arguments) {
         return String.join(" ", arguments).replace(" --", "\n").replaceFirst("^--", "");
     }

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.model.Reach;
-import com.gomomento.valkey.operator.core.model.External;
 
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
@@ -98,13 +98,13 @@ final class Users {
                 }
             }
             case WISH_USERS -> changeUsers(plan, dice);
-case WISH_OUTSIDE -> {
-    world.trace().tell("user", "opens or closes " + plan.key().name());
-    world.api().change(cluster.key(), cluster.uid(), content -> {
-        Content.Cluster now = (Content.Cluster) content;
-        return now.withSpec(now.spec().with(toggled(now.spec().reach())));
-    });
-}
+            case WISH_OUTSIDE -> {
+                world.trace().tell("user", "opens or closes " + plan.key().name());
+                world.api().change(cluster.key(), cluster.uid(), content -> {
+                    Content.Cluster now = (Content.Cluster) content;
+                    return now.withSpec(now.spec().with(toggled(now.spec().reach())));
+                });
+            }
             case WISH_MEMORY -> {
                 int steps = dice.below(4);
                 servers(plan, "resizes", inputs -> inputs.withMemory(steps));
@@ -114,15 +114,20 @@ case WISH_OUTSIDE -> {
     }
 
     /** Opens a cluster to clients outside of Kubernetes if it is closed, and closes it if it is open. */
-static Reach toggled(Reach reach) {
-    ServiceOptions balanced = new ServiceOptions(ServiceOptions.Type.LOAD_BALANCER, new TreeMap<>(), List.of());
-    if (reach.isStandalone()) {
-        return reach.service().isExposed() ? Reach.STANDALONE : new Reach(reach.mode(), balanced, Optional.empty());
+    static Reach toggled(Reach reach) {
+        ServiceOptions balanced = new ServiceOptions(ServiceOptions.Type.LOAD_BALANCER, new TreeMap<>(), List.of());
+        if (reach.isStandalone()) {
+            return reach.service().isExposed() ? Reach.STANDALONE : new Reach(reach.mode(), balanced, Optional.empty());
+        }
+        return reach.external().isPresent()
+                ? Reach.DEFAULT
+                : new Reach(
+                        reach.mode(),
+                        reach.service(),
+                        Optional.of(new External("example.com", External.DEFAULT_FIRST_PORT, true, balanced)));
     }
-    return reach.external().isPresent() ? Reach.DEFAULT : new Reach(reach.mode(), reach.service(), Optional.of(new External("example.com", External.DEFAULT_FIRST_PORT, true, balanced)));
-}
 
-private void changeUsers(ClusterPlan plan, Dice dice) {
+    private void changeUsers(ClusterPlan plan, Dice dice) {
         List<UserDeclaration> good = UserFaults.draw(dice, dice.pick(List.of("get", "set")));
         List<UserDeclaration> first = dice.chance(300) ? UserFaults.draw(dice, Acl.TYPO) : good;
         users.put(plan.version(), first);

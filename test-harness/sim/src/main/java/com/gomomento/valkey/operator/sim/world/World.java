@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.sim.world;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -86,8 +86,8 @@ final class World {
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);
         api.listen(this::balance);
-network.onExit(this::exit);
-this.probes = new Probes(this);
+        network.onExit(this::exit);
+        this.probes = new Probes(this);
         for (int i = 1; i <= scenario.operators(); i++) {
             addOperator(scenario.operators() == 1 ? "operator" : "operator-" + i);
         }
@@ -221,7 +221,12 @@ this.probes = new Probes(this);
                 ObjectKey.cluster(plan.key()),
                 new Content.Cluster(
                         new Content.Spec(
-                                config(plan.version()), plan.shards(), plan.replicas(), new TreeMap<>(), false, plan.reach()),
+                                config(plan.version()),
+                                plan.shards(),
+                                plan.replicas(),
+                                new TreeMap<>(),
+                                false,
+                                plan.reach()),
                         1,
                         Optional.empty(),
                         Optional.empty()));
@@ -260,19 +265,28 @@ this.probes = new Probes(this);
     }
 
     private void exit(Server server) {
-    roster.find(server.id()).flatMap(process -> machines.container(process.podUid())).ifPresent(container -> machines.killContainer(container, "Completed", 0));
-}
-
-/** A load balancer gets its address after some seconds. */
-private void balance(ApiServer.Change change) {
-    Stored stored = change.object();
-    if (stored.content() instanceof Content.ForClients(ClientObject.Service service, Optional<String> address) && service.options().isExposed() && address.isEmpty()) {
-        timeline.after(new Dice(stored.version()).between(100, 5_000), () -> api.change(stored.key(), stored.uid(),
-                content -> new Content.ForClients(((Content.ForClients) content).object(), Optional.of("203.0.113.7"))));
+        roster.find(server.id())
+                .flatMap(process -> machines.container(process.podUid()))
+                .ifPresent(container -> machines.killContainer(container, "Completed", 0));
     }
-}
 
-/** A dead Kubernetes node closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
+    /** A load balancer gets its address after some seconds. */
+    private void balance(ApiServer.Change change) {
+        Stored stored = change.object();
+        if (stored.content() instanceof Content.ForClients(ClientObject.Service service, Optional<String> address)
+                && service.options().isExposed()
+                && address.isEmpty()) {
+            timeline.after(
+                    new Dice(stored.version()).between(100, 5_000),
+                    () -> api.change(
+                            stored.key(),
+                            stored.uid(),
+                            content -> new Content.ForClients(
+                                    ((Content.ForClients) content).object(), Optional.of("203.0.113.7"))));
+        }
+    }
+
+    /** A dead Kubernetes node closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
     private void closePorts(Server server) {
         boolean machineLives = roster.find(server.id())
                 .flatMap(process -> api.get(process.pod()))
@@ -298,7 +312,7 @@ private void balance(ApiServer.Change change) {
                 ServerVersion.parse(pod.pod().version()),
                 Long.parseLong(directives.getOrDefault("cluster-node-timeout", "15000")));
         directives.putAll(StartDirectives.announced(pod));
-server.configure(directives);
+        server.configure(directives);
         UserFaults.file(api, pod.owner()).ifPresent(server.acl()::start);
         server.limit(pod.pod().limits());
         server.serve(workload(pod.owner().orElse("")));
@@ -364,17 +378,19 @@ server.configure(directives);
             }
 
             @Override
-public void toldStandalone(String command, Server server) {
-    effectiveWrites++;
-    trace.tell(name, "command " + command + " to " + server);
-    count("command " + command);
-    probes.wrote(effectiveWrites);
-}
+            public void toldStandalone(String command, Server server) {
+                effectiveWrites++;
+                trace.tell(name, "command " + command + " to " + server);
+                count("command " + command);
+                probes.wrote(effectiveWrites);
+            }
 
-@Override
-public void stops(Server server) { roster.find(server.id()).ifPresent(invariants::stops); }
+            @Override
+            public void stops(Server server) {
+                roster.find(server.id()).ifPresent(invariants::stops);
+            }
 
-@Override
+            @Override
             public void after(ValkeyAction action, Server server) {
                 effectiveWrites++;
                 if (followsLoad(action)) {

@@ -74,17 +74,17 @@ spec:
                   message: mode cannot be changed after the cluster was created; create a new cluster
                 - rule: "!has(self.mode) || self.mode == 'Cluster' || self.shards == 1"
                   fieldPath: .shards
-                  messageExpression: "'shards is %d, but mode Standalone allows only 1'.format([self.shards])"
-                  message: mode Standalone allows only 1 shard
+                  messageExpression: "'shards is %d, allowed is only 1 with mode Standalone'.format([self.shards])"
+                  message: shards must be 1 with mode Standalone
                 - rule: "!has(self.mode) || self.mode == 'Cluster' || !has(self.autoscaling)"
                   fieldPath: .autoscaling
-                  message: autoscaling changes the number of shards, so it is only for mode Cluster
+                  message: autoscaling is allowed only with mode Cluster, because it changes the number of shards
                 - rule: "!has(self.mode) || self.mode == 'Cluster' || !has(self.external)"
                   fieldPath: .external
-                  message: external is only for mode Cluster; set service.type to reach a standalone cluster from outside
+                  message: external is allowed only with mode Cluster; set service.type to reach a standalone cluster from outside
                 - rule: "!has(self.service) || has(self.mode) && self.mode == 'Standalone'"
                   fieldPath: .service
-                  message: service is only for mode Standalone; set external to reach a sharded cluster from outside
+                  message: service is allowed only with mode Standalone; set external to reach a sharded cluster from outside
               properties:
                 configRef:
                   type: string
@@ -263,7 +263,7 @@ spec:
                   description: Shapes the Services {cluster}-primary and {cluster}-replicas. It is only for mode Standalone.
                   x-kubernetes-validations:
                     - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || has(self.type) && self.type == 'LoadBalancer'"
-                      message: loadBalancerSourceRanges needs the type LoadBalancer
+                      message: loadBalancerSourceRanges is allowed only with the type LoadBalancer
                   properties:
                     type:
                       type: string
@@ -330,7 +330,7 @@ spec:
                       description: Shapes the Service.
                       x-kubernetes-validations:
                         - rule: "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || !has(self.type) || self.type == 'LoadBalancer'"
-                          message: loadBalancerSourceRanges needs the type LoadBalancer
+                          message: loadBalancerSourceRanges is allowed only with the type LoadBalancer
                       properties:
                         type:
                           type: string

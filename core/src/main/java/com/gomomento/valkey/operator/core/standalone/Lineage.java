@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.standalone;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -30,7 +31,9 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class Lineage {
-    private final SortedMap<NodeName, StandaloneReport> reports;
+    private static final StandaloneReport OVERTAKEN = new StandaloneReport.Silence(new NodeReport.Unreachable(NodeReport.Unreachable.Reason.OTHER, "it was promoted after it had answered"));
+
+private final SortedMap<NodeName, StandaloneReport> reports;
     private final KubernetesView view;
     private final List<StandaloneServer> servers = new ArrayList<>();
     private final Optional<Term> routed;
@@ -43,7 +46,7 @@ public final class Lineage {
 
     /** Judges these reports. {@code ips} has the address at which each server was asked. */
     public Lineage(SortedMap<NodeName, StandaloneReport> reports, Function<NodeName, String> ips, KubernetesView view) {
-        this.reports = reports;
+        this.reports = new TreeMap<>(reports);
         this.view = view;
         Optional<ClientObject.EndpointSlice> slice = view.clientObjects().slice(ServiceName.PRIMARY);
         this.routed = slice.flatMap(ClientObject.EndpointSlice::term);
@@ -62,8 +65,16 @@ public final class Lineage {
                 }
             });
         }
-        this.winner = judge();
+        servers.stream().filter(this::wasPromotedSince).forEach(server -> this.reports.put(server.name(), OVERTAKEN));
+servers.removeIf(this::wasPromotedSince);
+this.winner = judge();
     }
+
+/** True if a server's answer is older than what another server or the EndpointSlice says about it. */
+private boolean wasPromotedSince(StandaloneServer server) {
+    Term led = terms.get(server.id());
+    return led != null && server.follows().filter(told -> told.term().number() < led.number()).isPresent();
+}
 
     private void remember(Term term, String ip) {
         terms.merge(term.primary(), term, (one, other) -> one.number() >= other.number() ? one : other);

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.declare;
+import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.declare.Catalog.AccessRole;
 import com.gomomento.valkey.operator.core.declare.Catalog.Config;
@@ -27,6 +28,7 @@ final class Declarations {
     String configRef = "production";
     int shards = 3;
     int replicasPerShard = 1;
+Reach reach = Reach.DEFAULT;
     List<UserDeclaration> acl = List.of();
     Optional<String> tlsSecret = Optional.empty();
     List<String> zones = List.of();
@@ -97,8 +99,7 @@ final class Declarations {
                 zoneSpread,
                 nodeSelector,
                 tolerations,
-                podAnnotations,
-                false);
+                podAnnotations, false).withReach(reach);
     }
 
     private static Optional<String> some(String text) {

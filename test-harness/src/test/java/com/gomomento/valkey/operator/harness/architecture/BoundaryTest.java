@@ -92,7 +92,7 @@ class BoundaryTest {
 
     /** The rooms that hold rules. They stand side by side on top of {@link #FLOORS}. */
     private static final List<String> RULE_ROOMS =
-            List.of("pods", "primaries", "peers", "slots", "resources", "config", "status");
+            List.of("pods", "primaries", "peers", "slots", "resources", "config", "clients", "status");
 
     @ArchTest
     static final ArchRule PLANNER_ROOMS_USE_ONLY_WHAT_IS_BELOW_THEM = classes()
@@ -114,7 +114,7 @@ class BoundaryTest {
 
     @ArchTest
     static final ArchRule LOOP_ROOMS_USE_ONLY_STEP =
-            rooms("core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load"), Set.of());
+            rooms("core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load", "standalone"), Set.of());
 
     @ArchTest
     static final ArchRule KUBERNETES_ROOMS_USE_ONLY_EARLIER_ONES = rooms(

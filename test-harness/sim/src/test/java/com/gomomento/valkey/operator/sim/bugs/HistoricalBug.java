@@ -1,4 +1,7 @@
 package com.gomomento.valkey.operator.sim.bugs;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
+import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
+import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -51,6 +54,7 @@ public record HistoricalBug(
         bugs.addAll(ofClaimsAndRoles());
         bugs.addAll(ofChanges());
         bugs.addAll(ofTheLoop());
+bugs.addAll(ofClients());
         return bugs;
     }
 
@@ -142,7 +146,13 @@ public record HistoricalBug(
                 bug("DefaultsForTheUnusable", "S16", guarded(new DefaultsForTheUnusable()), Histories.drawn(), 1));
     }
 
-    private static List<HistoricalBug> ofTheLoop() {
+    private static List<HistoricalBug> ofClients() {
+return List.of(
+bug("RouteByLabel", "S22", guarded(with(Map.of(PrimaryRouteRule.class, new RouteByLabel()))), Histories.journey("standalone roll"), 1),
+bug("PortBeforeNames", "S25", guarded(with(Map.of(AnnounceRule.class, new PortBeforeNames()))), Scenarios::drawExternal, 1));
+}
+
+private static List<HistoricalBug> ofTheLoop() {
         return List.of(
                 bug("StoredPhase", "S4", unguarded(withFirst(new StoredPhase())), Histories.crashes("bootstrap"), 85),
                 bug(

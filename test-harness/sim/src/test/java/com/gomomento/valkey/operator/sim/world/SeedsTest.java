@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.sim.world;
+import java.util.function.LongFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,8 +33,11 @@ class SeedsTest {
     }
 
     private static List<String> failures(LongStream seeds) {
-        return seeds.parallel()
-                .mapToObj(seed -> failure(Course.run(Scenarios.draw(seed), false)))
+        return failures(seeds, Scenarios::draw);
+}
+
+private static List<String> failures(LongStream seeds, LongFunction<Scenario> worlds) {
+return seeds.parallel().mapToObj(seed -> failure(Course.run(worlds.apply(seed), false)))
                 .filter(failure -> !failure.isEmpty())
                 .toList();
     }
@@ -55,7 +59,21 @@ class SeedsTest {
         assertThat(failures(keptSeeds())).isEmpty();
     }
 
-    private static LongStream keptSeeds() throws IOException {
+    @Test
+void noneOfTheFirstStandaloneAndExternalSeedsFails() {
+assertThat(failures(LongStream.rangeClosed(1, 15), Scenarios::drawStandalone)).isEmpty();
+assertThat(failures(LongStream.rangeClosed(1, 5), Scenarios::drawExternal)).isEmpty();
+}
+
+/** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. */
+@Test
+@Tag("long")
+void noneOfTheOtherStandaloneAndExternalSeedsFails() {
+assertThat(failures(LongStream.rangeClosed(500, 700), Scenarios::drawStandalone)).isEmpty();
+assertThat(failures(LongStream.rangeClosed(6, 60), Scenarios::drawExternal)).isEmpty();
+}
+
+private static LongStream keptSeeds() throws IOException {
         try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream("/kept-seeds.txt"))) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()

@@ -1,0 +1,20 @@
+kind: ValkeyCluster
+rule: Access from outside needs a domain, and its Service takes any annotation but the operator's own.
+base: {configRef: production}
+accepted:
+  - spec: {external: {domain: Orders.Example.com.}}
+    stored: {external: {domain: Orders.Example.com., firstPort: 32000}}
+  - spec: {external: {domain: example.com, announce: false, service: {loadBalancerSourceRanges: ["2001:db8::/32"]}}}
+refused:
+  - spec: {external: {domain: "*.example.com"}}
+    field: spec.external.domain
+    because: domain is '*.example.com', allowed is a DNS name without a wildcard, such as orders.example.com
+  - spec: {external: {domain: example.com, service: {type: NodePort, loadBalancerSourceRanges: [203.0.113.0/24]}}}
+    field: spec.external.service
+    because: loadBalancerSourceRanges is allowed only with the type LoadBalancer
+  - spec: {external: {domain: example.com, service: {annotations: {valkey.gomomento.com/term: "1"}}}}
+    field: spec.external.service.annotations
+    because: the prefix valkey.gomomento.com/ is reserved for the operator
+  - spec: {external: {domain: example.com, service: {annotations: {a b: c}}}}
+    field: spec.external.service.annotations
+    because: annotations may only have names that Kubernetes allows, such as team or example.com/team

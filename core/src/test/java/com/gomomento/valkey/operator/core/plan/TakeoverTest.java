@@ -54,7 +54,7 @@ class TakeoverTest {
         Plan plan = scene.planAndRemember();
         assertThat(takesOver(plan)).isFalse();
         assertThat(reasons(plan))
-                .contains("shard 0 has no primary and too few primaries are left to elect one;"
+                .contains("shard 0 has no primary and no other shard can elect one;"
                         + " waiting a moment for a replica that may have newer data");
         assertThat(plan.requeueAfter()).isLessThanOrEqualTo(NOTICE_POLL);
     }
@@ -97,7 +97,7 @@ class TakeoverTest {
         Plan plan = scene.plan();
         assertThat(only(plan, ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
         assertThat(reasons(plan))
-                .contains("shard 0 has no primary and too few primaries are left to elect one; replica "
+                .contains("shard 0 has no primary and no other shard can elect one; replica "
                         + scene.node(0, 1).name + " takes over");
     }
 

@@ -44,6 +44,8 @@ class PagesTest {
 
     private static final Pattern BENCH = Pattern.compile("\\./dev bench ([a-z-]+)");
 
+    private static final Pattern EXAMPLE = Pattern.compile("(?:#|//) (examples/clients/[Aa]pp[.][a-z]+)");
+
     static List<String> pages() {
         return Pages.all();
     }
@@ -123,6 +125,7 @@ class PagesTest {
                     .toList());
             blocks.stream()
                     .filter(block -> !page.matches(pages.getOrDefault(block.language(), "")))
+                    .filter(block -> example(block).isEmpty())
                     .forEach(block -> untested.add(block.toString()));
             Pages.prose(page).stream()
                     .filter(line -> line.matches(" {4}+(\\./dev|kubectl|git) .*"))
@@ -143,6 +146,23 @@ class PagesTest {
                         .containsExactlyElementsOf(Pages.lines(block.file().orElseThrow()).stream()
                                 .dropWhile(line -> line.startsWith("#"))
                                 .toList()));
+    }
+
+    /** {@code ./dev bench examples} runs these files. */
+    @Test
+    void anExampleThatNamesAFileIsThatFile() {
+        assertThat(Pages.all().stream().flatMap(page -> Pages.blocks(page).stream()))
+                .filteredOn(block -> example(block).isPresent())
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(block.commands().lines().skip(1))
+                        .as(block.toString())
+                        .containsExactlyElementsOf(Pages.lines(example(block).orElseThrow())));
+    }
+
+    /** Returns the program that a block names in a comment on its first line. */
+    private static Optional<String> example(Pages.Block block) {
+        Matcher comment = EXAMPLE.matcher(block.commands());
+        return comment.lookingAt() ? Optional.of(comment.group(1)) : Optional.empty();
     }
 
     /** The manual says "Kubernetes node", "pod", "rolling update", "planned failover", "full sync" and "cluster-scoped". */

@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.clients;
+import java.util.NavigableMap;
 
 import com.gomomento.valkey.operator.core.model.External;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -23,7 +24,7 @@ final class PodPorts {
     private static final String PREFIX = "pod-";
 
     /** The ports in use by their numbers, from 1. A pod keeps its port for as long as it runs. */
-    private final SortedMap<Integer, NodeName> holders = new TreeMap<>();
+    private final NavigableMap<Integer, NodeName> holders = new TreeMap<>();
 
     private final Situation situation;
 

@@ -32,7 +32,7 @@ final class Metrics {
             Map.entry("pod of primary is being deleted, failover to replica", "FailoverOfDeletedPod"),
             Map.entry("primary seems to hang, filling its backlog so that its kubelet can tell", "FillBacklog"),
             Map.entry("stopping a former primary that still runs", "StopFormerPrimary"),
-Map.entry("users set at run time", "SetUsers"),
+            Map.entry("users set at run time", "SetUsers"),
             Map.entry("users were changed by somebody else, setting them back", "RestoreUsers"),
             Map.entry("rotating passwords of internal users", "BeginRotation"),
             Map.entry("logging in with new passwords of internal users", "SwitchCredentials"),

@@ -11,7 +11,10 @@ import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
@@ -296,6 +299,15 @@ public final class ServerConfig {
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(COPY_DEFAULTS.keySet());
         names.add(BUFFER_LIMIT);
+        return names;
+    }
+
+    /** Like {@link #directivesOf(PodView, Optional)}, with those by which a server names itself to clients outside of Kubernetes. */
+    public static SortedSet<String> directivesOf(PodView pod, Optional<ClusterSpec> spec, ClientObjects objects) {
+        SortedSet<String> names = directivesOf(pod, spec);
+        if (objects.service(ServiceName.EXTERNAL).isPresent()) {
+            names.addAll(Announcement.DIRECTIVES);
+        }
         return names;
     }
 

@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.standalone;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -7,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import java.util.ArrayList;
@@ -31,9 +31,10 @@ import java.util.stream.Stream;
  * </ol>
  */
 public final class Lineage {
-    private static final StandaloneReport OVERTAKEN = new StandaloneReport.Silence(new NodeReport.Unreachable(NodeReport.Unreachable.Reason.OTHER, "it was promoted after it had answered"));
+    private static final StandaloneReport OVERTAKEN = new StandaloneReport.Silence(
+            new NodeReport.Unreachable(NodeReport.Unreachable.Reason.OTHER, "it was promoted after it had answered"));
 
-private final SortedMap<NodeName, StandaloneReport> reports;
+    private final SortedMap<NodeName, StandaloneReport> reports;
     private final KubernetesView view;
     private final List<StandaloneServer> servers = new ArrayList<>();
     private final Optional<Term> routed;
@@ -66,15 +67,18 @@ private final SortedMap<NodeName, StandaloneReport> reports;
             });
         }
         servers.stream().filter(this::wasPromotedSince).forEach(server -> this.reports.put(server.name(), OVERTAKEN));
-servers.removeIf(this::wasPromotedSince);
-this.winner = judge();
+        servers.removeIf(this::wasPromotedSince);
+        this.winner = judge();
     }
 
-/** True if a server's answer is older than what another server or the EndpointSlice says about it. */
-private boolean wasPromotedSince(StandaloneServer server) {
-    Term led = terms.get(server.id());
-    return led != null && server.follows().filter(told -> told.term().number() < led.number()).isPresent();
-}
+    /** True if a server's answer is older than what another server or the EndpointSlice says about it. */
+    private boolean wasPromotedSince(StandaloneServer server) {
+        Term led = terms.get(server.id());
+        return led != null
+                && server.follows()
+                        .filter(told -> told.term().number() < led.number())
+                        .isPresent();
+    }
 
     private void remember(Term term, String ip) {
         terms.merge(term.primary(), term, (one, other) -> one.number() >= other.number() ? one : other);

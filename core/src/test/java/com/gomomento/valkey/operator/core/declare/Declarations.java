@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.declare;
-import com.gomomento.valkey.operator.core.model.Reach;
 
 import com.gomomento.valkey.operator.core.declare.Catalog.AccessRole;
 import com.gomomento.valkey.operator.core.declare.Catalog.Config;
@@ -9,6 +8,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog.Unusable;
 import com.gomomento.valkey.operator.core.declare.Catalog.Usable;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import java.util.List;
@@ -28,7 +28,7 @@ final class Declarations {
     String configRef = "production";
     int shards = 3;
     int replicasPerShard = 1;
-Reach reach = Reach.DEFAULT;
+    Reach reach = Reach.DEFAULT;
     List<UserDeclaration> acl = List.of();
     Optional<String> tlsSecret = Optional.empty();
     List<String> zones = List.of();
@@ -85,21 +85,23 @@ Reach reach = Reach.DEFAULT;
 
     ClusterDeclaration declaration() {
         return new ClusterDeclaration(
-                new ClusterKey("shop", name),
-                "1f0c",
-                7,
-                false,
-                Optional.empty(),
-                configRef,
-                shards,
-                replicasPerShard,
-                acl,
-                tlsSecret,
-                zones,
-                zoneSpread,
-                nodeSelector,
-                tolerations,
-                podAnnotations, false).withReach(reach);
+                        new ClusterKey("shop", name),
+                        "1f0c",
+                        7,
+                        false,
+                        Optional.empty(),
+                        configRef,
+                        shards,
+                        replicasPerShard,
+                        acl,
+                        tlsSecret,
+                        zones,
+                        zoneSpread,
+                        nodeSelector,
+                        tolerations,
+                        podAnnotations,
+                        false)
+                .withReach(reach);
     }
 
     private static Optional<String> some(String text) {

@@ -97,8 +97,8 @@ class TakeoverTest {
         Plan plan = scene.plan();
         assertThat(only(plan, ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
         assertThat(reasons(plan))
-                .contains("shard 0 has no primary and no other shard can elect one; replica "
-                        + scene.node(0, 1).name + " takes over");
+                .contains("shard 0 has no primary and no other shard can elect one; replica " + scene.node(0, 1).name
+                        + " takes over");
     }
 
     /** Caches of two kinds of objects are not equally fresh, so a pod that is missing may be new. */

@@ -41,6 +41,15 @@ class RightsIT {
             Map.entry("configmaps delete", "only an adoption, as in AdoptionIT"),
             Map.entry("valkeyclusters.valkey.gomomento.com patch", "only an adoption, as in AdoptionIT"),
             Map.entry("valkeynodes.valkey.gomomento.com patch", "only an adoption, as in AdoptionIT"),
+            Map.entry("services delete", "only the end of spec.external, as in ExternalIT"),
+            Map.entry(
+                    "endpointslices.discovery.k8s.io create",
+                    "only a standalone cluster or spec.external, as in ExternalIT"),
+            Map.entry(
+                    "endpointslices.discovery.k8s.io patch",
+                    "only a standalone cluster or spec.external, as in ExternalIT"),
+            Map.entry("endpointslices.discovery.k8s.io delete", "only the end of spec.external, as in ExternalIT"),
+            Map.entry("endpointslices.discovery.k8s.io get", "reads past the mirror after a conflict"),
             Map.entry("pods get", "reads past the mirror after a conflict"),
             Map.entry("services get", "reads past the mirror after a conflict"),
             Map.entry("secrets get", "reads past the mirror after a conflict"),

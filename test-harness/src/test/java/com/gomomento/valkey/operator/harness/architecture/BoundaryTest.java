@@ -113,8 +113,8 @@ class BoundaryTest {
             .resideInAPackage(PLAN + ".*..");
 
     @ArchTest
-    static final ArchRule LOOP_ROOMS_USE_ONLY_STEP =
-            rooms("core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load", "standalone"), Set.of());
+    static final ArchRule LOOP_ROOMS_USE_ONLY_STEP = rooms(
+            "core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load", "standalone"), Set.of());
 
     @ArchTest
     static final ArchRule KUBERNETES_ROOMS_USE_ONLY_EARLIER_ONES = rooms(

@@ -43,7 +43,7 @@ class MessagesTest {
 
     /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file and the log, and what CONFIGURATION.md has. */
     private static final Pattern OTHER_FILES = Pattern.compile(
-            "(KubernetesAction|ValkeyAction|ResizePod|AccessFile|DirectiveTable|Spelling|Syntax|V06Errors|NextSteps)\\.java:.*");
+            "(KubernetesAction|ClientAction|ValkeyAction|ResizePod|AccessFile|DirectiveTable|Spelling|Syntax|V06Errors|NextSteps|Outside)\\.java:.*");
 
     /** Other texts that are no messages: words of the server that the operator looks for, keys, and parts of a message. */
     private static final Set<String> OTHER_TEXTS = Set.of(
@@ -54,6 +54,7 @@ class MessagesTest {
             "hand over",
             "0 0",
             "0 0 800",
+            "127.0.0.1 1",
             "and more",
             "the server gives no reason",
             "the previous failover",

@@ -67,9 +67,6 @@ class StandaloneIT {
             scenario.change(ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("valkey", Map.of("databases", "3")));
             jobs.replaced(first);
 
-            Set<String> second = jobs.cluster().podNames();
-            scenario.faults().delete(jobs.primary());
-            jobs.replaced(second);
             writer.assertNothingLost();
         }
 

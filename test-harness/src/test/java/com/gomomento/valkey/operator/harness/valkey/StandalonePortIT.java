@@ -70,10 +70,12 @@ class StandalonePortIT extends RealServers {
                     LIMIT,
                     "the shutdown to begin",
                     () -> session.look() instanceof StandaloneReport.Answer now && now.stopping());
+            Patience.until(
+                    LIMIT, "the last write", () -> heir.call("GET", "key").equals("last"));
+            assertThat(session.awaitEnd()).isFalse();
             session.shutdownNow();
             assertThat(session.awaitEnd()).isTrue();
         }
-        assertThat(heir.call("GET", "key")).isEqualTo("last");
     }
 
     @ParameterizedTest

@@ -59,9 +59,16 @@ public final class ExternalServiceRule implements Rule {
         ports.wanted().forEach(slice -> Wishes.ensure(NAME, slice, situation, draft));
         Stream<Member> joined = situation.members().values().stream()
                 .filter(member -> member.live()
-                        ? member.ownsSlots() || member.follows().isPresent()
+                        ? (member.ownsSlots() || member.follows().isPresent())
+                                && (Wishes.isListed(member, NAME, situation) || knowsNames(member))
                         : member.silent() && member.vouchedFor() && Wishes.isListed(member, NAME, situation));
         Wishes.ensure(NAME, Wishes.slice(NAME, ClientObject.Service.CLIENT_PORT, joined), situation, draft);
+    }
+
+    /** A new server learns the names of the others by gossip. Until then, it would send clients to nowhere. */
+    private static boolean knowsNames(Member member) {
+        return member.answer().orElseThrow().view().all().stream()
+                .allMatch(line -> line.slots().isEmpty() || line.hostname().isPresent());
     }
 
     private static String announced(

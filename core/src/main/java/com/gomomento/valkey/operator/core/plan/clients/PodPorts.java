@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.core.plan.clients;
-import java.util.NavigableMap;
 
 import com.gomomento.valkey.operator.core.model.External;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;

@@ -8,14 +8,12 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
@@ -90,7 +88,7 @@ public final class Targets {
                                     directives.computeIfAbsent(
                                             Optional.ofNullable(
                                                     pod.annotations().get(Markers.DIRECTIVES)),
-                                            _ -> directives(pod, spec, view)),
+                                            _ -> ServerConfig.directivesOf(pod, spec, view.clientObjects())),
                                     tls,
                                     mustBe(pod, view),
                                     mode));
@@ -98,14 +96,6 @@ public final class Targets {
             }
         }
         return targets;
-    }
-
-    private static SortedSet<String> directives(PodView pod, Optional<ClusterSpec> spec, KubernetesView view) {
-        SortedSet<String> names = ServerConfig.directivesOf(pod, spec);
-        if (view.clientObjects().service(ServiceName.EXTERNAL).isPresent()) {
-            names.addAll(Announcement.DIRECTIVES);
-        }
-        return names;
     }
 
     /**

@@ -1,7 +1,4 @@
 package com.gomomento.valkey.operator.sim.bugs;
-import com.gomomento.valkey.operator.sim.world.Scenarios;
-import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
-import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -13,6 +10,8 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.OtherPlanner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
+import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
 import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
 import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
 import com.gomomento.valkey.operator.core.plan.pods.RetireRule;
@@ -25,6 +24,7 @@ import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public record HistoricalBug(
         bugs.addAll(ofClaimsAndRoles());
         bugs.addAll(ofChanges());
         bugs.addAll(ofTheLoop());
-bugs.addAll(ofClients());
+        bugs.addAll(ofClients());
         return bugs;
     }
 
@@ -147,12 +147,22 @@ bugs.addAll(ofClients());
     }
 
     private static List<HistoricalBug> ofClients() {
-return List.of(
-bug("RouteByLabel", "S22", guarded(with(Map.of(PrimaryRouteRule.class, new RouteByLabel()))), Histories.journey("standalone roll"), 1),
-bug("PortBeforeNames", "S25", guarded(with(Map.of(AnnounceRule.class, new PortBeforeNames()))), Scenarios::drawExternal, 1));
-}
+        return List.of(
+                bug(
+                        "RouteByLabel",
+                        "S22",
+                        guarded(with(Map.of(PrimaryRouteRule.class, new RouteByLabel()))),
+                        Histories.journey("standalone roll"),
+                        1),
+                bug(
+                        "PortBeforeNames",
+                        "S25",
+                        guarded(with(Map.of(AnnounceRule.class, new PortBeforeNames()))),
+                        Scenarios::drawExternal,
+                        1));
+    }
 
-private static List<HistoricalBug> ofTheLoop() {
+    private static List<HistoricalBug> ofTheLoop() {
         return List.of(
                 bug("StoredPhase", "S4", unguarded(withFirst(new StoredPhase())), Histories.crashes("bootstrap"), 85),
                 bug(

@@ -17,7 +17,7 @@ class HealthyMessagesTest {
     @CsvSource({
         "bootstrap, creating the cluster",
         "roll, rolling update",
-"standalone roll, rolling update",
+        "standalone roll, rolling update",
         "scale out, resharding to 4 shards",
         "scale in, resharding to 2 shards"
     })

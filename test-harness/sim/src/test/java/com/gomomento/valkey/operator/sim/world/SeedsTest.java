@@ -1,5 +1,4 @@
 package com.gomomento.valkey.operator.sim.world;
-import java.util.function.LongFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -34,10 +34,11 @@ class SeedsTest {
 
     private static List<String> failures(LongStream seeds) {
         return failures(seeds, Scenarios::draw);
-}
+    }
 
-private static List<String> failures(LongStream seeds, LongFunction<Scenario> worlds) {
-return seeds.parallel().mapToObj(seed -> failure(Course.run(worlds.apply(seed), false)))
+    private static List<String> failures(LongStream seeds, LongFunction<Scenario> worlds) {
+        return seeds.parallel()
+                .mapToObj(seed -> failure(Course.run(worlds.apply(seed), false)))
                 .filter(failure -> !failure.isEmpty())
                 .toList();
     }
@@ -60,20 +61,24 @@ return seeds.parallel().mapToObj(seed -> failure(Course.run(worlds.apply(seed), 
     }
 
     @Test
-void noneOfTheFirstStandaloneAndExternalSeedsFails() {
-assertThat(failures(LongStream.rangeClosed(1, 15), Scenarios::drawStandalone)).isEmpty();
-assertThat(failures(LongStream.rangeClosed(1, 5), Scenarios::drawExternal)).isEmpty();
-}
+    void noneOfTheFirstStandaloneAndExternalSeedsFails() {
+        assertThat(failures(LongStream.rangeClosed(1, 15), Scenarios::drawStandalone))
+                .isEmpty();
+        assertThat(failures(LongStream.rangeClosed(1, 5), Scenarios::drawExternal))
+                .isEmpty();
+    }
 
-/** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. */
-@Test
-@Tag("long")
-void noneOfTheOtherStandaloneAndExternalSeedsFails() {
-assertThat(failures(LongStream.rangeClosed(500, 700), Scenarios::drawStandalone)).isEmpty();
-assertThat(failures(LongStream.rangeClosed(6, 60), Scenarios::drawExternal)).isEmpty();
-}
+    /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. */
+    @Test
+    @Tag("long")
+    void noneOfTheOtherStandaloneAndExternalSeedsFails() {
+        assertThat(failures(LongStream.rangeClosed(500, 700), Scenarios::drawStandalone))
+                .isEmpty();
+        assertThat(failures(LongStream.rangeClosed(6, 60), Scenarios::drawExternal))
+                .isEmpty();
+    }
 
-private static LongStream keptSeeds() throws IOException {
+    private static LongStream keptSeeds() throws IOException {
         try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream("/kept-seeds.txt"))) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()

@@ -8,7 +8,7 @@ spec:
   restartPolicy: Never
   containers:
     - name: app
-      image: valkey/valkey:9.1.0    # Replace the image and the command with your own.
+      image: docker.io/valkey/valkey:9.1.0 # Replace the image and the command with your own.
       command: [valkey-cli, -c, -u, $(VALKEY_URL), set, "app:greeting", hello]
       envFrom:
         - configMapRef: {name: sample-connection}

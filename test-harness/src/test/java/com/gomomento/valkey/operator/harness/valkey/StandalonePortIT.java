@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.harness.valkey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.LoadSample;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.StandalonePort;
@@ -86,6 +88,9 @@ class StandalonePortIT extends RealServers {
         String stream = answer(primary).stream();
         assertThat(answer(replica).stream()).isEqualTo(stream);
         assertThat(answer(primary).replicas()).containsExactly(replica.ip());
+        assertThat(port.sample(List.of(target(primary), target(replica))).values())
+                .map(LoadSample::role)
+                .containsExactly(Role.PRIMARY, Role.REPLICA);
 
         primary.freeze();
         Patience.until(

@@ -97,7 +97,7 @@ final class PodPorts {
     Map<NodeName, Integer> inForce(ClientObject.Service service) {
         Map<NodeName, Integer> ports = new HashMap<>();
         slices().forEach(slice -> Optional.ofNullable(holders.get(number(slice.port())))
-                .filter(slice.pods()::containsKey)
+                .filter(pod -> slice.pods().containsKey(pod))
                 .ifPresent(pod -> Optional.ofNullable(service.ports().get(slice.port()))
                         .ifPresent(port -> ports.put(pod, port))));
         return ports;

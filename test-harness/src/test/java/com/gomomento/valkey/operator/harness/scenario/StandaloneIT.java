@@ -154,4 +154,35 @@ class StandaloneIT {
             writer.assertNothingLost();
         }
     }
+
+    /** Helm charts for Valkey give their Services the same names. */
+    @Test
+    void objectsOfOthersAreLeftAlone(Scenario scenario) {
+        Kubectl kubectl = scenario.bench().kubectl();
+        String namespace = scenario.namespace();
+        kubectl.run("-n", namespace, "create", "service", "clusterip", "jobs-primary", "--tcp=6379");
+        kubectl.run("-n", namespace, "create", "configmap", "jobs-connection", "--from-literal=mine=yes");
+        Standalone jobs = Standalone.create(scenario, Door.USUAL, Manifests.cluster(scenario.plainConfig(), 1, 1));
+
+        jobs.cluster().awaitMessage("jobs-primary", LIMIT);
+        Patience.until(LIMIT, "a promotion", () -> jobs.cluster().view().slotsAssigned() > 0);
+        Patience.throughout(Duration.ofSeconds(2), "pods behind the other Service", () -> jobs.behind("primary"));
+
+        kubectl.run("-n", namespace, "delete", "service", "jobs-primary");
+        jobs.settled();
+        Patience.until(
+                LIMIT,
+                "the ConfigMap to be named",
+                () -> kubectl.run(
+                                "-n",
+                                namespace,
+                                "get",
+                                "valkeycluster",
+                                "jobs",
+                                "-o",
+                                "jsonpath={.status.conditions[?(@.type=='NeedsAttention')].message}")
+                        .contains("jobs-connection"));
+        assertThat(kubectl.run("-n", namespace, "get", "configmap", "jobs-connection", "-o", "jsonpath={.data}"))
+                .isEqualTo("{\"mine\":\"yes\"}");
+    }
 }

@@ -26,13 +26,14 @@ final class Wishes {
         return situation.cluster().kubernetes().clientObjects();
     }
 
-    /** Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name. */
+    /** Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name, nor before the cluster has the Service: one of that name may belong to somebody else. */
     static Optional<ClientAction> write(ClientObject wanted, Situation situation) {
         boolean met = seen(situation)
                 .like(wanted)
                 .map(there -> there.intact() && there.object().equals(wanted))
                 .orElse(wanted instanceof ClientObject.EndpointSlice slice
-                        && slice.pods().isEmpty());
+                        && (slice.pods().isEmpty()
+                                || seen(situation).service(slice.service()).isEmpty()));
         return met ? Optional.empty() : Optional.of(new ClientAction.Write(wanted, seen(situation)));
     }
 

@@ -29,6 +29,11 @@ final class PrimaryRoute {
 
     /** Writes the EndpointSlice unless it names this term or a later one. Returns what is known of it afterwards. */
     ClientObjects leadTo(ClientObject.EndpointSlice primary, ClientObjects known) {
+        if (known.slice(ServiceName.PRIMARY).isEmpty()
+                && known.service(ServiceName.PRIMARY).isEmpty()) {
+            // A Service of that name may belong to somebody else.
+            return known;
+        }
         ClientObjects objects = known;
         long term = primary.term().orElseThrow().number();
         for (int attempt = 0; attempt < ATTEMPTS && routedTerm(objects) < term; attempt++) {

@@ -11,6 +11,9 @@ public final class MoveLimits {
     /** Nothing is known: each server is taken to have a whole CPU, and no limit of memory. */
     public static final MoveLimits NONE = new MoveLimits(1000, 0, Optional.empty(), Optional.empty());
 
+    /** For this long after the target was given slots, the source may be told so without another look. */
+    public static final Duration FRESH = Duration.ofMillis(400);
+
     private final long cpuMillis;
     private final long memoryBytes;
     private final Optional<Duration> nodeTimeout;

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.MoveCheck;
+import com.gomomento.valkey.operator.core.plan.MoveLimits;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands.Seen;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
@@ -32,9 +33,6 @@ final class SlotMove {
 
     private static final Duration LONGEST_CALL = Duration.ofMillis(1500);
     private static final int SLOTS_AT_A_TIME = 64;
-
-    /** For this long after the target was given slots, the source may be told so without another look. */
-    private static final Duration FRESH = Duration.ofMillis(400);
 
     /**
      * How many keys are weighed before slots are opened. A server lists a slot only from its beginning, so the further keys of a
@@ -233,7 +231,7 @@ final class SlotMove {
                 .filter(slot -> left.containsKey(slot) ? left.get(slot) == 0 : !moving.contains(slot))
                 .map(SlotSet::of)
                 .toList());
-        long stale = System.nanoTime() + FRESH.toNanos();
+        long stale = System.nanoTime() + MoveLimits.FRESH.toNanos();
         tell(target, setSlot(empty.and(moving), "NODE", target.now().id()));
         // While this operator was held up, another one may have moved the slots back. No server would then own them.
         // A source that is not told hears of the new owner through gossip, or from the next call.

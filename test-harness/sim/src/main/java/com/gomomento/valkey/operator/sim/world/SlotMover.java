@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KeySize;
 import com.gomomento.valkey.operator.core.plan.MoveCheck;
 import com.gomomento.valkey.operator.core.plan.MoveHarm;
+import com.gomomento.valkey.operator.core.plan.MoveLimits;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.sim.valkey.LargeKeys;
@@ -36,7 +37,6 @@ final class SlotMover {
     private static final int SLOTS_AT_A_TIME = 128;
     private static final int KEYS_AT_A_TIME = 16;
     private static final int BATCHES_A_CALL = 12;
-    private static final long FRESH_MILLIS = 400;
 
     private final ValkeyNetwork network;
     private final Server source;
@@ -135,7 +135,7 @@ final class SlotMover {
 
     private Optional<String> give(SlotSet slots, SlotSet moving) {
         SlotSet empty = slots.minus(source.slotsWithKeys());
-        long stale = network.now() + FRESH_MILLIS;
+        long stale = network.now() + MoveLimits.FRESH.toMillis();
         return each(empty.and(moving), slot -> target.setSlotNode(slot, target.id()))
                 .or(() -> each(empty, stale, slot -> source.setSlotNode(slot, target.id())));
     }

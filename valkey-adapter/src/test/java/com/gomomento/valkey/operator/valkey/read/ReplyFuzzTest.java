@@ -6,10 +6,12 @@ import static com.gomomento.valkey.operator.valkey.Mutations.sample;
 import static com.gomomento.valkey.operator.valkey.Mutations.stretched;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.valkey.Mutations;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -73,6 +75,13 @@ class ReplyFuzzTest {
         }
     }
 
+    private static void standalone(String text) throws MalformedReply {
+        if (StandaloneReader.read(List.of(new Reply.Text(text), new Reply.Items(List.of())), Set.of())
+                instanceof StandaloneReport.Silence(var why)) {
+            throw new MalformedReply("no report", why.detail());
+        }
+    }
+
     /** The text has one word of an entry in each line. */
     private static void migrations(String text) throws MalformedReply {
         MigrationsReader.read(new Reply.Items(
@@ -83,6 +92,22 @@ class ReplyFuzzTest {
     @ValueSource(strings = {"info-8.1.txt", "info-9.1.txt"})
     void ofInfo(String file) throws MalformedReply {
         fuzzAround(sample(file).replace("\n", "\r\n"), ReplyFuzzTest::info);
+    }
+
+    @Test
+    void ofStandaloneServers() throws MalformedReply {
+        fuzzAround("""
+run_id:%1$s
+valkey_version:9.1.0
+role:master
+slave0:ip=10.0.0.2,port=6379,state=online,offset=14,lag=0
+master_replid:%1$s
+master_repl_offset:14
+loading:0
+used_memory:1000
+mem_not_counted_for_evict:300
+maxmemory:5000
+""".formatted("a".repeat(40)), ReplyFuzzTest::standalone);
     }
 
     /** Few of the many lines matter, so each number is replaced here with some chance. */

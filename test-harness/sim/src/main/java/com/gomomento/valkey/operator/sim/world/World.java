@@ -6,13 +6,10 @@ import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.Credentials;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.check.Invariants;
@@ -26,7 +23,6 @@ import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
-import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import com.gomomento.valkey.operator.sim.valkey.Workload;
@@ -34,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -59,10 +54,8 @@ final class World {
     private final List<OperatorHost> operators = new ArrayList<>();
     private final List<Clients> clients = new ArrayList<>();
     private final Map<String, Long> counters = new TreeMap<>();
-    private final Probes probes;
+    private final OperatorActivity activity;
     private final Kernel kernel = new Kernel(this);
-    private long effectiveWrites;
-    private long writesThatFollowLoad;
     private boolean calm;
 
     World(Scenario scenario, boolean keepTrace) {
@@ -87,7 +80,7 @@ final class World {
         api.listen(new UserFaults(this)::heard);
         api.listen(this::balance);
         network.onExit(this::exit);
-        this.probes = new Probes(this);
+        this.activity = new OperatorActivity(this);
         for (int i = 1; i <= scenario.operators(); i++) {
             addOperator(scenario.operators() == 1 ? "operator" : "operator-" + i);
         }
@@ -109,7 +102,7 @@ final class World {
 
     /** Creates a place for an operator to run. Does not start the operator. */
     OperatorHost addOperator(String name) {
-        OperatorHost operator = new OperatorHost(timeline, dice.split(), api, network, program, hooks(name));
+        OperatorHost operator = new OperatorHost(timeline, dice.split(), api, network, program, activity.hooks(name));
         operators.add(operator);
         return operator;
     }
@@ -160,7 +153,7 @@ final class World {
 
     /** Returns the number of writes by operators that had an effect so far. */
     long effectiveWrites() {
-        return effectiveWrites - writesThatFollowLoad;
+        return activity.effectiveWrites();
     }
 
     /** Counts that an interesting case was reached. */
@@ -348,79 +341,6 @@ final class World {
                 .map(workload -> calm ? workload.writing(CALM_WRITES) : workload)
                 .findFirst()
                 .orElse(Workload.NONE);
-    }
-
-    private OperatorHost.Hooks hooks(String name) {
-        WriteListener writes = (verb, before, after) -> {
-            effectiveWrites++;
-            trace.tell(name, verb + " " + before.key() + (after.key().kind() == Kind.CLUSTER ? statusOf(after) : ""));
-            count("write " + verb + " " + before.key().kind());
-            invariants.acting(name);
-            invariants.wrote(verb, before, after);
-            probes.wrote(effectiveWrites);
-        };
-        CommandListener commands = new CommandListener() {
-            @Override
-            public void passed(ValkeyAction action, NodeReport.Reachable seen) {
-                invariants.passedGuard(action, seen);
-            }
-
-            @Override
-            public void before(ValkeyAction action, Server server) {
-                invariants.acting(name);
-                invariants.beforeCommand(action, server);
-            }
-
-            @Override
-            public void changedUsers(Server server) {
-                effectiveWrites++;
-                trace.tell(name, "changes the users of " + server);
-            }
-
-            @Override
-            public void toldStandalone(String command, Server server) {
-                effectiveWrites++;
-                trace.tell(name, "command " + command + " to " + server);
-                count("command " + command);
-                probes.wrote(effectiveWrites);
-            }
-
-            @Override
-            public void stops(Server server) {
-                roster.find(server.id()).ifPresent(invariants::stops);
-            }
-
-            @Override
-            public void after(ValkeyAction action, Server server) {
-                effectiveWrites++;
-                if (followsLoad(action)) {
-                    writesThatFollowLoad++;
-                }
-                trace.tell(name, "command " + action);
-                count("command " + action.getClass().getSimpleName());
-                invariants.afterCommand(action, server);
-                probes.wrote(effectiveWrites);
-            }
-        };
-        Journal journal = entry -> {
-            trace.tell(name, "says " + entry.level() + " " + entry.message() + " " + entry.fields());
-            count("said " + entry.message());
-            invariants.told(entry);
-        };
-        return new OperatorHost.Hooks(writes, commands, journal);
-    }
-
-    /** True if an action answers what clients write, which goes on after everything matches its spec. */
-    private static boolean followsLoad(ValkeyAction action) {
-        return action instanceof ValkeyAction.SetDirectives set
-                && set.changes().keySet().equals(Set.of("repl-diskless-sync-delay"));
-    }
-
-    private static String statusOf(Stored cluster) {
-        return cluster.cluster()
-                .status()
-                .map(status -> " status " + status.state() + " " + status.message())
-                .orElse("");
     }
 
     private void tellOfPods(ApiServer.Change change) {

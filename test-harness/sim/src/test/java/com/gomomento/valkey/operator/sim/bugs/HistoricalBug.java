@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
+import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
 import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
 import com.gomomento.valkey.operator.core.plan.peers.ForgetRule;
 import com.gomomento.valkey.operator.core.plan.pods.RetireRule;
@@ -152,6 +153,12 @@ public record HistoricalBug(
                         "RouteByLabel",
                         "S22",
                         guarded(with(Map.of(PrimaryRouteRule.class, new RouteByLabel()))),
+                        Histories.journey("standalone roll"),
+                        1),
+                bug(
+                        "OpenWithoutPasswords",
+                        "S24",
+                        guarded(with(Map.of(StandaloneServicesRule.class, new OpenWithoutPasswords()))),
                         Histories.journey("standalone roll"),
                         1),
                 bug(

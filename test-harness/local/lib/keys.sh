@@ -70,7 +70,8 @@ choose_port() {
 # listen yet.
 note_port() {
     local port others
-    others=$(find "$STATES" -path "$KEEP" -prune -o -path '*/keep/port' -exec cat {} +)
+    # No search of the whole folder: other instances create and remove files there all the time.
+    others=$(for file in "$STATES"/*/keep/port; do [ "$file" = "$KEEP/port" ] || cat "$file" 2>/dev/null || true; done)
     port=$(cat "$KEEP/port" 2>/dev/null || echo 16443)
     while grep -qx "$port" <<<"$others" || [ -n "$(ss -Hltn "sport = :$port")" ]; do port=$((port + 1)); done
     echo "$port" >"$KEEP/port"

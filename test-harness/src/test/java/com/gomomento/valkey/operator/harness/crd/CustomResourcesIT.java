@@ -11,6 +11,8 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ExternalAddress;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
@@ -55,7 +57,9 @@ class CustomResourcesIT {
             2,
             16384,
             Optional.of("9.1.0"),
-            "orders.shop.svc.cluster.local:6379");
+            "orders.shop.svc.cluster.local:6379",
+            StatusDetails.NONE.withExternal(Optional.of(
+                    new ExternalAddress("203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7"))));
 
     private static CustomResourceApi api;
 

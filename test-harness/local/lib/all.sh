@@ -13,6 +13,8 @@ shopt -s inherit_errexit
 . "$ROOT/test-harness/local/lib/packages.sh"
 # shellcheck source=test-harness/local/lib/conda.sh
 . "$ROOT/test-harness/local/lib/conda.sh"
+# shellcheck source=test-harness/local/lib/data-tools.sh
+. "$ROOT/test-harness/local/lib/data-tools.sh"
 # shellcheck source=test-harness/local/lib/toolchain.sh
 . "$ROOT/test-harness/local/lib/toolchain.sh"
 # shellcheck source=test-harness/local/lib/kubernetes-build.sh

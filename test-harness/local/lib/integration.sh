@@ -50,6 +50,7 @@ test_named() {
 # cluster's network.
 compile_integration_tests() {
     ensure_packages gcc gcc libc6-dev # for a module of the servers
+    if has_conda; then ensure_data_tools; fi
     step "Compile the integration tests"
     build_all -P it -DskipITs failsafe:integration-test failsafe:verify
     # Maven fetches what runs the tests only when there are tests to run.
@@ -110,7 +111,7 @@ export_facts() {
     export_server_roots
 }
 
-# export_server_roots: VALKEY_9_1_ROOT and so on, for tests that run a server as a process of this machine.
+# export_server_roots: VALKEY_9_1_ROOT and so on, for tests that run a server, Redis or SeaweedFS as a process.
 export_server_roots() {
     local version line
     for version in $(available_servers); do
@@ -119,4 +120,5 @@ export_server_roots() {
     done
     VALKEY_OPERATOR_IT_SERVERS=$(available_servers | paste -sd' ')
     export VALKEY_OPERATOR_IT_SERVERS
+    export_data_tools
 }

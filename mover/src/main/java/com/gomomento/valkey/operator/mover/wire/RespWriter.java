@@ -1,0 +1,95 @@
+package com.gomomento.valkey.operator.mover.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** Writes commands through a buffer, which is sent when it is full and by {@link #flush}. For one thread at a time. */
+public final class RespWriter {
+    private static final int LONGEST_HEADER = 16;
+
+    private final OutputStream out;
+    private final byte[] buffer = new byte[64 * 1024];
+    private int end;
+
+    /** Takes a stream that needs no buffer of its own. */
+    public RespWriter(OutputStream out) {
+        this.out = out;
+    }
+
+    /** Begins a command of so many words, its name included. */
+    public RespWriter begin(int words) throws IOException {
+        return header('*', words);
+    }
+
+    /** Adds a word in UTF-8. */
+    public RespWriter word(String word) throws IOException {
+        return word(word.getBytes(UTF_8));
+    }
+
+    /** Adds a word. */
+    public RespWriter word(byte[] word) throws IOException {
+        return word(word, 0, word.length);
+    }
+
+    /** Adds a part of an array as a word. */
+    public RespWriter word(byte[] bytes, int offset, int length) throws IOException {
+        return beginWord(length).raw(bytes, offset, length).endWord();
+    }
+
+    /** Begins a word whose bytes follow in pieces, by {@link #raw}. */
+    public RespWriter beginWord(int length) throws IOException {
+        return header('$', length);
+    }
+
+    /** Ends a word that {@link #beginWord} began. */
+    public RespWriter endWord() throws IOException {
+        makeRoom(2);
+        buffer[end++] = '\r';
+        buffer[end++] = '\n';
+        return this;
+    }
+
+    /** Adds bytes as they are. */
+    public RespWriter raw(byte[] bytes, int offset, int length) throws IOException {
+        for (int done = 0; done < length; ) {
+            makeRoom(1);
+            int count = Math.min(length - done, buffer.length - end);
+            System.arraycopy(bytes, offset + done, buffer, end, count);
+            end += count;
+            done += count;
+        }
+        return this;
+    }
+
+    /** Sends what is in the buffer. */
+    public void flush() throws IOException {
+        if (end > 0) {
+            out.write(buffer, 0, end);
+            end = 0;
+        }
+    }
+
+    private RespWriter header(char type, int number) throws IOException {
+        makeRoom(LONGEST_HEADER);
+        buffer[end++] = (byte) type;
+        int digits = 1;
+        for (int rest = number; rest >= 10; rest /= 10) {
+            digits++;
+        }
+        int rest = number;
+        for (int i = digits - 1; i >= 0; i--) {
+            buffer[end + i] = (byte) ('0' + rest % 10);
+            rest /= 10;
+        }
+        end += digits;
+        return endWord();
+    }
+
+    private void makeRoom(int bytes) throws IOException {
+        if (buffer.length - end < bytes) {
+            flush();
+        }
+    }
+}

@@ -24,6 +24,7 @@
     <module>valkey-adapter</module>
     <module>k8s-adapter</module>
     <module>operator-app</module>
+    <module>mover</module>
     <module>examples/embedding</module>
     <module>test-harness/sim</module>
     <module>test-harness</module>
@@ -36,6 +37,7 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <fabric8.version>7.9.0</fabric8.version>
     <jackson.version>2.21.8</jackson.version>
+    <aws.version>2.59.7</aws.version>
     <glide.version>2.3.1</glide.version>
     <!-- GLIDE holds native code. The image for arm64 is built with linux-aarch_64. -->
     <glide.classifier>linux-x86_64</glide.classifier>
@@ -86,6 +88,11 @@
       <dependency>
         <groupId>com.gomomento.valkey.operator</groupId>
         <artifactId>operator-app</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.gomomento.valkey.operator</groupId>
+        <artifactId>valkey-operator-mover</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,0 +1,169 @@
+package com.gomomento.valkey.operator.mover.manifest;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Fields;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The file that makes a folder a backup. One that was read covers each slot exactly once.
+ *
+ * @param id the UID of the ValkeyBackup
+ * @param takenAt when the first shard's snapshot began: every write before it is in the backup
+ */
+public record Manifest(
+        String id, String namespace, String cluster, Cluster.Mode mode, Instant takenAt, List<Shard> shards) {
+    /** The version of the stored format. It rises only if an older reader would restore something wrong. */
+    public static final int FORMAT = 1;
+
+    /**
+     * One shard's plain RDB file.
+     *
+     * @param slots all of them in Standalone mode; the file's keys of other slots are no part of the backup
+     * @param file its name in the backup's folder
+     * @param sha256 of the whole file, in hexadecimal
+     * @param databases as the server counted just after the snapshot began, so under writes they differ a little from the file
+     * @param modules the names of the modules that the server had loaded, whether or not a key needs them
+     * @param memoryBytes what the keys, the values and their tables took in the server, without its buffers
+     */
+    public record Shard(
+            int index,
+            SlotSet slots,
+            String file,
+            long bytes,
+            String sha256,
+            Instant takenAt,
+            String serverVersion,
+            int rdbVersion,
+            List<Database> databases,
+            List<String> modules,
+            long memoryBytes) {
+        /** Returns the number of keys in all databases, which is as exact as {@link #databases}. */
+        public long keys() {
+            return databases.stream().mapToLong(Database::keys).sum();
+        }
+    }
+
+    /** A database that had keys. */
+    public record Database(int index, long keys) {}
+
+    /** Returns the path of a backup's manifest in its store. */
+    public static String path(String backupName) {
+        return backupName + "/manifest.json";
+    }
+
+    /** Reads a backup's manifest, or nothing if it has none. One that is damaged or of a later format is a {@link Refusal}. */
+    public static Optional<Manifest> read(Store store, String backupName) {
+        return store.readSmall(path(backupName)).map(json -> parse(json, store.location(path(backupName))));
+    }
+
+    /** Parses a manifest, which messages call by its location. */
+    public static Manifest parse(byte[] json, String location) {
+        Fields fields = Fields.parse(json, location);
+        long format = fields.number("format");
+        if (format != FORMAT) {
+            throw new Refusal(location + " has format " + format + ", and this release reads format " + FORMAT
+                    + "; use the release of the operator that wrote it, or a later one");
+        }
+        Manifest manifest = new Manifest(
+                fields.text("id"),
+                fields.text("namespace"),
+                fields.text("cluster"),
+                fields.choice("mode", Cluster.Mode.class),
+                fields.time("takenAt"),
+                fields.objects("shards").stream().map(Manifest::shard).toList());
+        if (!coverEachSlotOnce(manifest.shards.stream().map(Shard::slots).toList())) {
+            throw new Refusal(location + " is damaged: its shards don't cover each slot exactly once");
+        }
+        return manifest;
+    }
+
+    /** Tells whether each slot is in exactly one of the sets. */
+    public static boolean coverEachSlotOnce(List<SlotSet> slots) {
+        return slots.stream().mapToInt(SlotSet::size).sum() == SlotSet.COUNT
+                && SlotSet.union(slots).equals(SlotSet.ALL);
+    }
+
+    private static Shard shard(Fields shard) {
+        String file = shard.text("file");
+        if (file.contains("/")) {
+            throw shard.wrong("file");
+        }
+        if (!shard.text("sha256").matches("[0-9a-f]{64}")) {
+            throw shard.wrong("sha256");
+        }
+        return new Shard(
+                shard.smallNumber("index"),
+                shard.slots("slots"),
+                file,
+                shard.number("bytes"),
+                shard.text("sha256"),
+                shard.time("takenAt"),
+                shard.text("serverVersion"),
+                shard.smallNumber("rdbVersion"),
+                shard.objects("databases").stream()
+                        .map(database -> new Database(database.smallNumber("index"), database.number("keys")))
+                        .toList(),
+                shard.texts("modules"),
+                shard.number("memoryBytes"));
+    }
+
+    /** Returns the number of keys in all shards. */
+    public long keys() {
+        return shards.stream().mapToLong(Shard::keys).sum();
+    }
+
+    /** Returns the size of all shards' files. */
+    public long bytes() {
+        return shards.stream().mapToLong(Shard::bytes).sum();
+    }
+
+    /** Returns the file's content. */
+    public byte[] toJson() {
+        ObjectNode root = Fields.JSON
+                .createObjectNode()
+                .put("format", FORMAT)
+                .put("id", id)
+                .put("namespace", namespace)
+                .put("cluster", cluster)
+                .put("mode", mode == Cluster.Mode.CLUSTER ? "Cluster" : "Standalone")
+                .put("takenAt", takenAt.toString());
+        ArrayNode list = root.putArray("shards");
+        for (Shard shard : shards) {
+            ObjectNode entry = list.addObject()
+                    .put("index", shard.index())
+                    .put("slots", text(shard.slots()))
+                    .put("file", shard.file())
+                    .put("bytes", shard.bytes())
+                    .put("sha256", shard.sha256())
+                    .put("takenAt", shard.takenAt().toString())
+                    .put("serverVersion", shard.serverVersion())
+                    .put("rdbVersion", shard.rdbVersion())
+                    .put("keys", shard.keys())
+                    .put("memoryBytes", shard.memoryBytes());
+            ArrayNode databases = entry.putArray("databases");
+            shard.databases()
+                    .forEach(database ->
+                            databases.addObject().put("index", database.index()).put("keys", database.keys()));
+            shard.modules().forEach(entry.putArray("modules")::add);
+        }
+        return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Not the set's own text, which is for people and may change. */
+    private static String text(SlotSet slots) {
+        return slots.ranges().stream()
+                .map(range -> range.first() == range.last()
+                        ? Integer.toString(range.first())
+                        : range.first() + "-" + range.last())
+                .collect(Collectors.joining(","));
+    }
+}

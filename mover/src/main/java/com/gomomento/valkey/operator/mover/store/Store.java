@@ -1,0 +1,69 @@
+package com.gomomento.valkey.operator.mover.store;
+
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Files below a store's prefix. A path has {@code /} between its names. Each method, and each method of the streams, throws a
+ * {@link Failure} or a {@link Refusal} whose message is ready for users. Several threads may use one store.
+ */
+public interface Store extends AutoCloseable {
+    /** Returns how messages name a file, such as {@code s3://bucket/prefix/path}. */
+    String location(String path);
+
+    /** Returns the size of a file in bytes, or nothing if the store says that there is no such file. */
+    OptionalLong size(String path);
+
+    /** Reads a file, without a buffer. After a broken connection, the stream goes on where it was. A missing file is a refusal. */
+    InputStream read(String path);
+
+    /** Reads a file of at most 16 MiB, or nothing if the store says that there is no such file. */
+    Optional<byte[]> readSmall(String path);
+
+    /** Begins a file, which appears only when it is completed. */
+    Upload upload(String path);
+
+    /**
+     * Writes a small file unless it exists. Some S3-compatible stores ignore that condition.
+     *
+     * @param writer begins the name of a temporary file, if the store needs one
+     * @return false if the file existed
+     */
+    boolean create(String path, byte[] content, String writer);
+
+    /** Returns the names of the files right in a folder that begin with {@code start}. */
+    List<String> list(String folder, String start);
+
+    /** Returns the unfinished uploads in a folder whose names begin with {@code start}. */
+    List<Unfinished> unfinished(String folder, String start);
+
+    /** Deletes a file, if it is there. */
+    void delete(String path);
+
+    /** Removes a folder if it is empty, in a store that has folders. */
+    void deleteIfEmpty(String folder);
+
+    @Override
+    void close();
+
+    /** A file that is being written, by one thread. */
+    interface Upload {
+        /** Adds bytes. It waits while the store is behind. */
+        void write(byte[] bytes, int offset, int length);
+
+        /** Makes the file appear, and last. */
+        void complete();
+    }
+
+    /**
+     * An upload that was neither completed nor aborted.
+     *
+     * @param name that of the file, without its folder
+     * @param abort removes what was uploaded, after which the upload can't be completed
+     */
+    record Unfinished(String name, Runnable abort) {}
+}

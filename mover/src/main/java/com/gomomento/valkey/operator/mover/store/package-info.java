@@ -1,0 +1,2 @@
+/** Where backups are kept: S3-compatible storage, or a volume. */
+package com.gomomento.valkey.operator.mover.store;

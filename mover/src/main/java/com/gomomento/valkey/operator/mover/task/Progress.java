@@ -1,0 +1,159 @@
+package com.gomomento.valkey.operator.mover.task;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * How far the task is. Any thread may call it, as often as it likes: only a new phase, {@link #tick} and {@link #finish} write a
+ * report. Each report is one line of JSON that holds everything.
+ */
+public final class Progress {
+    /** Kubernetes keeps 4,096 bytes of a termination message, and less in a pod of several containers. */
+    private static final int LONGEST_REPORT = 2900;
+
+    private static final int TICKS_WHILE_FOLLOWING = 5;
+
+    /** What a running task is doing. */
+    public enum Phase {
+        CHECKING("Checking"),
+        COPYING("Copying"),
+        FOLLOWING("Following"),
+        CUTTING_OVER("CuttingOver");
+
+        private final String word;
+
+        Phase(String word) {
+            this.word = word;
+        }
+    }
+
+    /** How a task has ended. */
+    public enum Outcome {
+        COMPLETED("Completed"),
+        FAILED("Failed"),
+        REFUSED("Refused");
+
+        private final String word;
+
+        Outcome(String word) {
+            this.word = word;
+        }
+    }
+
+    private final Consumer<String> lines;
+    private final List<Runnable> onStop = new CopyOnWriteArrayList<>();
+    private final ObjectNode report =
+            Fields.JSON.createObjectNode().put("state", "Running").put("phase", Phase.CHECKING.word);
+    private Phase phase = Phase.CHECKING;
+    private long keys;
+    private long bytes;
+    private String written = "";
+    private int quietTicks;
+    private boolean finished;
+
+    /** Makes a progress that gives each report to {@code lines}. */
+    public Progress(Consumer<String> lines) {
+        this.lines = lines;
+    }
+
+    /** Enters a phase, and reports that at once. */
+    public synchronized void phase(Phase next) {
+        phase = next;
+        report.put("phase", next.word);
+        write();
+    }
+
+    /** Sets the sentence for users. That of a completed task stays in the final report. An empty one removes it. */
+    public synchronized void message(String message) {
+        if (message.isEmpty()) {
+            report.remove("message");
+        } else {
+            report.put("message", message);
+        }
+    }
+
+    /** Counts keys and bytes that were copied. */
+    public synchronized void add(long moreKeys, long moreBytes) {
+        keys += moreKeys;
+        bytes += moreBytes;
+    }
+
+    /** Sets the number of keys that were copied. */
+    public synchronized void keys(long count) {
+        keys = count;
+    }
+
+    /** Sets the number of bytes that were copied. */
+    public synchronized void bytes(long count) {
+        bytes = count;
+    }
+
+    /** Sets the number of bytes that there are to copy. */
+    public synchronized void totalBytes(long count) {
+        report.put("totalBytes", count);
+    }
+
+    /** Sets the time that the data is from. */
+    public synchronized void takenAt(Instant time) {
+        report.put("takenAt", time.truncatedTo(ChronoUnit.MILLIS).toString());
+    }
+
+    /** Sets how far an import is behind its source. */
+    public synchronized void lagBytes(long count) {
+        report.put("lagBytes", count);
+    }
+
+    /** Sets how many of the source's commands had keys of several slots. */
+    public synchronized void crossSlotCommands(long count) {
+        report.put("crossSlotCommands", count);
+    }
+
+    /** Says that a failed backup is sure to have left nothing in the store. */
+    public synchronized void clean() {
+        report.put("clean", true);
+    }
+
+    /** Adds what to do on SIGTERM. It runs on another thread than the task, and all of it has 8 seconds. */
+    public void onStop(Runnable action) {
+        onStop.add(action);
+    }
+
+    /** Runs what {@link #onStop} was given. */
+    public void stop() {
+        onStop.forEach(Runnable::run);
+    }
+
+    /** Reports what has changed. It is called once a second. */
+    public synchronized void tick() {
+        if (phase != Phase.FOLLOWING || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
+            write();
+        }
+    }
+
+    /** Writes the final report, and returns it. Nothing is written after it. */
+    public synchronized String finish(Outcome outcome) {
+        report.put("state", outcome.word);
+        write();
+        finished = true;
+        return written;
+    }
+
+    private void write() {
+        String line = report.put("keys", keys).put("bytes", bytes).toString();
+        while (line.getBytes(StandardCharsets.UTF_8).length > LONGEST_REPORT) {
+            String message = report.path("message").asText();
+            int kept = message.offsetByCodePoints(0, message.codePointCount(0, message.length()) * 3 / 4);
+            line = report.put("message", message.substring(0, kept) + "...").toString();
+        }
+        if (!finished && !line.equals(written)) {
+            written = line;
+            quietTicks = 0;
+            lines.accept(line);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package com.gomomento.valkey.operator.mover.task;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The server to import from. What ends in {@code Secret} is a name for messages.
+ *
+ * @param method absent means to follow, and to scan if the source forbids replication
+ * @param cutOverFile holds {@code true} once the user asks for the cut-over
+ */
+public record Source(
+        String address,
+        Optional<Tls> tls,
+        Optional<String> credentialsSecret,
+        Optional<Path> credentialsDir,
+        Optional<Method> method,
+        int pauseSeconds,
+        Optional<Path> cutOverFile) {
+    private static final int DEFAULT_PAUSE_SECONDS = 3600;
+
+    /** How keys are read from the source. */
+    public enum Method {
+        FOLLOW,
+        SCAN
+    }
+
+    /** How to encrypt the connections to the source. */
+    public record Tls(
+            Optional<String> serverName,
+            Optional<String> caSecret,
+            Optional<Path> caFile,
+            Optional<String> certificateSecret,
+            Optional<Path> certFile,
+            Optional<Path> keyFile) {}
+
+    static Source of(Fields source) {
+        return new Source(
+                source.text("address"),
+                source.optionalObject("tls")
+                        .map(tls -> new Tls(
+                                tls.optionalText("serverName"),
+                                tls.optionalText("caSecret"),
+                                tls.optionalPath("caFile"),
+                                tls.optionalText("certificateSecret"),
+                                tls.optionalPath("certFile"),
+                                tls.optionalPath("keyFile"))),
+                source.optionalText("credentialsSecret"),
+                source.optionalPath("credentialsDir"),
+                source.optionalText("method").map(_ -> source.choice("method", Method.class)),
+                source.has("pauseSeconds") ? source.smallNumber("pauseSeconds") : DEFAULT_PAUSE_SECONDS,
+                source.optionalPath("cutOverFile"));
+    }
+}

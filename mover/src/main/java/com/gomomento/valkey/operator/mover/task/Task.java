@@ -1,0 +1,90 @@
+package com.gomomento.valkey.operator.mover.task;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What the operator tells the mover to do. Asking for a part that the task lacks is a {@link Refusal}. */
+public final class Task {
+    /** The kinds of task. */
+    public enum Action {
+        BACKUP,
+        DELETE,
+        RESTORE,
+        IMPORT
+    }
+
+    /**
+     * A backup in the store.
+     *
+     * @param name its folder below the store's prefix
+     * @param id the UID of its ValkeyBackup, absent for a restore by store and name
+     */
+    public record BackupName(String name, Optional<String> id) {}
+
+    private final Fields fields;
+
+    private Task(Fields fields) {
+        this.fields = fields;
+    }
+
+    /** Reads the task from its file. */
+    public static Task read(Path file) {
+        try {
+            return parse(Files.readString(file));
+        } catch (IOException e) {
+            throw new Failure("the mover's task can't be read from " + file, e);
+        }
+    }
+
+    /** Reads the task from JSON. */
+    public static Task parse(String json) {
+        return new Task(Fields.parse(json.getBytes(StandardCharsets.UTF_8), "the mover's task"));
+    }
+
+    /** Returns what to do. */
+    public Action action() {
+        return fields.choice("action", Action.class);
+    }
+
+    /** Returns the file that gets the final report. */
+    public Optional<Path> resultFile() {
+        return fields.optionalPath("resultFile");
+    }
+
+    /** Returns the operator's cluster. */
+    public Cluster cluster() {
+        return Cluster.of(fields.object("cluster"));
+    }
+
+    /** Returns where the backups are. */
+    public StoreSpec store() {
+        return StoreSpec.of(fields.object("store"));
+    }
+
+    /** Returns the backup, which a restore of plain files doesn't have. */
+    public Optional<BackupName> backup() {
+        return fields.optionalObject("backup")
+                .map(backup -> new BackupName(backup.text("name"), backup.optionalText("id")));
+    }
+
+    /** Returns the plain RDB files to restore, as paths below the store's prefix. */
+    public List<String> files() {
+        return fields.texts("files");
+    }
+
+    /** Returns the slots to refill, which a restore into a new cluster doesn't have. */
+    public Optional<SlotSet> slots() {
+        // An empty text must not turn a refill into a restore, which begins by flushing.
+        return fields.has("slots") ? Optional.of(fields.slots("slots")) : Optional.empty();
+    }
+
+    /** Returns the server to import from. */
+    public Source source() {
+        return Source.of(fields.object("source"));
+    }
+}

@@ -44,6 +44,17 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, create, patch, delete]
+  # Backups. The operator creates them on a schedule, and deletes them by the cluster's retention.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeybackups]
+    verbs: [get, list, watch, create, delete]
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeybackups/status]
+    verbs: [patch]
+  # The pod that runs a backup, a restore or an import reports its progress in the last line of its log.
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
   # Gives a running pod more or less CPU and memory. Without it, such changes replace the pod.
   - apiGroups: [""]
     resources: [pods/resize]
@@ -111,7 +122,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: [valkey.gomomento.com]
-    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes, valkeybackups]
     verbs: [get, list, watch]
 ---
 # Becomes a part of edit and admin.
@@ -124,7 +135,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups: [valkey.gomomento.com]
-    resources: [valkeyclusters, valkeyclusters/scale]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeybackups]
     verbs: [create, update, patch, delete, deletecollection]
 ---
 # Refuses at kubectl apply what the schema of ValkeyConfig can't. Without it, such a ValkeyConfig makes its clusters Invalid.
@@ -196,6 +207,8 @@ data:
   defaultZoneSpread: bestEffort
   # Serves the operator's own metrics. Without it, no port is open.
   # metricsPort: "8080"
+  # The image of the pods that run backups, restores and imports. Without it, the operator takes the image of its own pod.
+  # moverImage: registry.example.com/valkey-operator:0.7.0
 ---
 apiVersion: apps/v1
 kind: Deployment

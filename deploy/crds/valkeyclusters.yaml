@@ -85,6 +85,9 @@ spec:
                 - rule: "!has(self.service) || has(self.mode) && self.mode == 'Standalone'"
                   fieldPath: .service
                   message: service is allowed only with mode Standalone; set external to reach a sharded cluster from outside
+                - rule: "!has(self.bootstrap) || has(oldSelf.bootstrap)"
+                  fieldPath: .bootstrap
+                  message: bootstrap cannot be added after the cluster was created; create a new cluster with bootstrap
               properties:
                 configRef:
                   type: string
@@ -134,7 +137,7 @@ spec:
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
-                          - rule: '!(self in [''_operator'', ''_replication''])'
+                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-backup'', ''_operator-restore'', ''_operator-import''])'
                             messageExpression: >-
                               'username is \'' + self + '\', but this name is reserved for the operator'
                             message: username is reserved for the operator
@@ -665,6 +668,289 @@ spec:
                             How many seconds to wait after the last change; 0 to 86400, 900 if it is not set. Example: 600
                           minimum: 0
                           maximum: 86400
+                backup:
+                  type: object
+                  description: Where backups are kept, when they are taken, and what happens to a shard that has lost all its copies.
+                  required: [store]
+                  properties:
+                    store: &store
+                      type: object
+                      description: Where the files are. Set either s3 or volume.
+                      x-kubernetes-validations:
+                        - rule: has(self.s3) != has(self.volume)
+                          messageExpression: >-
+                            has(self.s3)
+                            ? 'store has s3 and volume, but only one of them may be set'
+                            : 'store has neither s3 nor volume; set one of them'
+                          message: set either s3 or volume
+                      properties:
+                        s3:
+                          type: object
+                          description: A bucket of Amazon S3, or of a service that is compatible with it.
+                          required: [bucket]
+                          # The rules are not on endpoint itself, because an error on a text quotes it, and a URL may hold a password.
+                          x-kubernetes-validations:
+                            - rule: "!has(self.endpoint) || !self.endpoint.contains('@')"
+                              fieldPath: .endpoint
+                              message: endpoint must not contain credentials; put them into the Secret that credentialsSecretRef names
+                            - rule: "!has(self.endpoint) || self.endpoint.contains('@') || self.endpoint.matches('^https?://[^/?# ]+(/[^?# ]*)?$')"
+                              fieldPath: .endpoint
+                              messageExpression: >-
+                                'endpoint is \'' + self.endpoint + '\', allowed is an http:// or https:// URL, such as https://s3.example.com:9000'
+                              message: endpoint must be an http:// or https:// URL
+                          properties:
+                            bucket:
+                              type: string
+                              description: >-
+                                Name of a bucket that exists. Up to 255 characters. Example: shop-backups
+                              minLength: 1
+                              maxLength: 255
+                              x-kubernetes-validations:
+                                - rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
+                                  messageExpression: >-
+                                    'bucket is \'' + self + '\', allowed is only the name of a bucket, such as shop-backups; a folder belongs in prefix'
+                                  message: bucket must be a name without s3:// and without a folder
+                            prefix:
+                              type: string
+                              description: >-
+                                Folder in the bucket. Each backup is a folder below it. Give each cluster its own prefix. Up to 512
+                                characters. Example: production/orders
+                              maxLength: 512
+                            endpoint:
+                              type: string
+                              description: >-
+                                URL of the service. If it is not set, it is Amazon S3. Up to 512 characters. Example:
+                                https://s3.example.com:9000
+                              maxLength: 512
+                            region:
+                              type: string
+                              description: >-
+                                Region of the bucket. Up to 64 characters. Example: eu-west-1
+                              minLength: 1
+                              maxLength: 64
+                            pathStyle:
+                              type: boolean
+                              description: >-
+                                Puts the bucket's name into the path of each URL, not into its host name. Most self-hosted services
+                                need it. Default: false.
+                            credentialsSecretRef:
+                              type: object
+                              description: >-
+                                A Secret with the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and optionally AWS_SESSION_TOKEN.
+                                If it is not set, the credentials come from the service account, as with IRSA or EKS Pod Identity.
+                              required: [name]
+                              properties: &secretName
+                                name:
+                                  type: string
+                                  description: >-
+                                    Name of a Secret in the cluster's namespace. Up to 253 characters. Example: shop-secret
+                                  minLength: 1
+                                  maxLength: 253
+                            caSecretRef:
+                              type: object
+                              description: A Secret with the key ca.crt, for an endpoint whose certificate comes from a private CA.
+                              required: [name]
+                              properties: *secretName
+                        volume:
+                          type: object
+                          description: A PersistentVolumeClaim. Each backup is a folder on it.
+                          required: [claimName]
+                          properties:
+                            claimName:
+                              type: string
+                              description: >-
+                                Name of a PersistentVolumeClaim in the cluster's namespace. Up to 253 characters. Example: backups
+                              minLength: 1
+                              maxLength: 253
+                    serviceAccountName: &moverAccount
+                      type: string
+                      description: >-
+                        Service account of the mover, the pod that reads and writes the store. It needs no rights in Kubernetes. Up to 253
+                        characters. Example: backups
+                      minLength: 1
+                      maxLength: 253
+                    schedule:
+                      type: string
+                      description: >-
+                        When to take backups, as five cron fields or a word such as @daily. If it is not set, only a ValkeyBackup starts one.
+                        The condition BackupFailing reports a schedule that can't be read. Up to 256 characters. Example: 0 3 * * *
+                      minLength: 1
+                      maxLength: 256
+                    timeZone:
+                      type: string
+                      description: >-
+                        IANA name of the schedule's time zone. Up to 64 characters. Default: UTC. Example: Europe/Berlin
+                      minLength: 1
+                      maxLength: 64
+                    suspend:
+                      type: boolean
+                      description: >-
+                        If true, the schedule starts no backups. You can still create a ValkeyBackup. Default: false.
+                    retention:
+                      type: object
+                      description: >-
+                        Which backups the operator deletes, with their files. It never deletes the newest completed backup, nor those from
+                        before a loss of data. If it is not set, nothing is deleted.
+                      properties:
+                        count:
+                          type: integer
+                          format: int32
+                          description: >-
+                            How many completed backups to keep. From 1 to 1000. Example: 7
+                          minimum: 1
+                          maximum: 1000
+                        maxAge:
+                          type: string
+                          description: >-
+                            How long to keep a backup, in the units w, d, h, m and s. Up to 32 characters. Example: 30d
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: self.matches('^([0-9]{1,6}w)?([0-9]{1,6}d)?([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self.matches('[1-9]')
+                              messageExpression: >-
+                                'maxAge is \'' + self + '\', allowed is a time above 0 in the units w, d, h, m and s, such as 30d, 36h or 1d12h'
+                              message: maxAge must be a time above 0, such as 30d, 36h or 1d12h
+                    onShardLoss:
+                      type: string
+                      description: >-
+                        What happens to a shard that has lost all its copies. With Empty, it comes back without keys. With Restore, it is
+                        refilled from the newest backup. With Wait, its slots are not served until you choose one of the other two. Default: Empty.
+                      enum: [Empty, Restore, Wait]
+                bootstrap:
+                  type: object
+                  description: >-
+                    The data that a new cluster begins with. Until it has arrived, the commands of clients fail with NOPERM. It can only be
+                    set when the cluster is created; it can be corrected or removed later.
+                  x-kubernetes-validations:
+                    - rule: has(self.restore) != has(self.__import__)
+                      messageExpression: >-
+                        has(self.restore)
+                        ? 'bootstrap has restore and import, but only one of them may be set'
+                        : 'bootstrap has neither restore nor import; set one of them'
+                      message: set either restore or import
+                  properties:
+                    restore:
+                      type: object
+                      description: Fills the cluster from a backup, or from plain RDB files. The number of shards and the mode may differ from theirs.
+                      x-kubernetes-validations:
+                        - rule: "(has(self.backupRef) ? 1 : 0) + (has(self.name) ? 1 : 0) + (has(self.files) ? 1 : 0) == 1"
+                          messageExpression: >-
+                            has(self.backupRef) || has(self.name) || has(self.files)
+                            ? 'restore has several of backupRef, name and files, but only one of them may be set'
+                            : 'restore has none of backupRef, name and files; set one of them'
+                          message: set one of backupRef, name and files
+                        - rule: "has(self.store) || !has(self.name) && !has(self.files)"
+                          fieldPath: .store
+                          message: with name or files, store must be set
+                        - rule: "!has(self.store) || !has(self.backupRef)"
+                          fieldPath: .store
+                          message: with backupRef, store must be left out, because a ValkeyBackup knows its store
+                      properties:
+                        backupRef:
+                          type: string
+                          description: >-
+                            Name of a ValkeyBackup in the cluster's namespace. Up to 253 characters. Example: orders-before-upgrade
+                          minLength: 1
+                          maxLength: 253
+                        store: *store
+                        name:
+                          type: string
+                          description: >-
+                            Name of a backup's folder in the store. It needs no ValkeyBackup. Up to 253 characters. Example:
+                            orders-before-upgrade
+                          minLength: 1
+                          maxLength: 253
+                        files:
+                          type: array
+                          description: >-
+                            Paths of plain RDB files below the store's prefix, as BGSAVE or ElastiCache write them. Up to 500 items.
+                            Example: [export/0001.rdb, export/0002.rdb]
+                          minItems: 1
+                          maxItems: 500
+                          x-kubernetes-list-type: set
+                          items:
+                            type: string
+                            minLength: 1
+                            maxLength: 1024
+                            x-kubernetes-validations:
+                              - rule: "!self.matches('^/|(^|/)[.][.](/|$)')"
+                                messageExpression: >-
+                                  'files has \'' + self + '\', allowed is a path below the store without a leading / and without .., such as export/dump.rdb'
+                                message: a path must not begin with / and must not contain ..
+                        serviceAccountName: *moverAccount
+                    import:
+                      type: object
+                      description: Fills the cluster from a running Redis or Valkey, standalone or sharded.
+                      required: [address]
+                      # The rules are not on address itself and don't quote it, because a connection string may hold a password.
+                      x-kubernetes-validations:
+                        - rule: "!self.address.contains('@')"
+                          fieldPath: .address
+                          message: address must not contain a username or password; put them into the Secret that credentialsSecretRef names
+                        - rule: >-
+                            self.address.contains('@')
+                            || self.address.matches('^(rediss?://)?([A-Za-z0-9_.-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?/?$')
+                          fieldPath: .address
+                          message: address must be host:port, or a redis:// or rediss:// URL without a database, such as redis.shop.svc:6379
+                        - rule: "!has(self.tls) || self.tls || !self.address.startsWith('rediss://')"
+                          fieldPath: .tls
+                          message: tls is false, so address must not begin with rediss://
+                        - rule: >-
+                            has(self.tls) && self.tls || self.address.startsWith('rediss://')
+                            || !has(self.serverName) && !has(self.caSecretRef) && !has(self.certificateSecretRef)
+                          fieldPath: .tls
+                          message: with serverName, caSecretRef or certificateSecretRef, tls must be true
+                      properties:
+                        address:
+                          type: string
+                          description: >-
+                            Host and port of the source, or its redis:// or rediss:// URL without a password. For a sharded source, it is
+                            any of its nodes. Up to 300 characters. Example: redis.shop.svc:6379
+                          minLength: 1
+                          maxLength: 300
+                        tls:
+                          type: boolean
+                          description: Whether to connect with TLS. If it is not set, only an address with rediss:// does.
+                        serverName:
+                          type: string
+                          description: >-
+                            The name that the source's certificate must have. If it is not set, it is the host of address. Up to 253
+                            characters. Example: redis.example.com
+                          minLength: 1
+                          maxLength: 253
+                        caSecretRef:
+                          type: object
+                          description: A Secret with the key ca.crt, for a source whose certificate comes from a private CA.
+                          required: [name]
+                          properties: *secretName
+                        certificateSecretRef:
+                          type: object
+                          description: A Secret with the keys tls.crt and tls.key, for a source that asks clients for a certificate.
+                          required: [name]
+                          properties: *secretName
+                        credentialsSecretRef:
+                          type: object
+                          description: A Secret with the key password, and optionally username, for the login at the source.
+                          required: [name]
+                          properties: *secretName
+                        method:
+                          type: string
+                          description: >-
+                            Follow copies the data and then repeats each write, as a replica does. Scan reads key by key, for services that
+                            forbid replication. If it is not set, the import follows if the source allows it, and otherwise scans.
+                          enum: [Follow, Scan]
+                        cutOver:
+                          type: boolean
+                          description: >-
+                            Set it to true to end the import. The source's writes are paused, the last ones arrive, and the cluster opens to
+                            clients. Default: false.
+                        pauseSeconds:
+                          type: integer
+                          format: int32
+                          description: >-
+                            How many seconds the source's writes stay paused after the cut-over. Move all clients within that time. From 1 to
+                            86400. Default: 3600. Example: 600
+                          minimum: 1
+                          maximum: 86400
                 paused:
                   type: boolean
                   description: >-
@@ -808,6 +1094,91 @@ spec:
                       type: string
                       format: date-time
                       description: When the last change began.
+                backup:
+                  type: object
+                  description: The cluster's backups. Each has a ValkeyBackup with the details.
+                  properties:
+                    lastSuccess:
+                      type: string
+                      format: date-time
+                      description: When the newest completed backup was taken.
+                    lastBackup:
+                      type: string
+                      description: Name of the ValkeyBackup of the newest completed backup.
+                    next:
+                      type: string
+                      format: date-time
+                      description: When the next scheduled backup is due.
+                    lastLoss:
+                      type: string
+                      format: date-time
+                      description: When the cluster last lost data. Retention keeps the backups from before that time.
+                restore:
+                  type: object
+                  description: The progress of spec.bootstrap.restore, or of the refill of shards that have lost all their copies.
+                  properties: &progress
+                    state:
+                      type: string
+                      description: The state in one word. Only an import can be Following, which means that it repeats the source's writes.
+                      enum: [Pending, Running, Following, Completed, Failed]
+                    message:
+                      type: string
+                      description: What it waits for, or why it has failed.
+                    backup:
+                      type: string
+                      description: Name of the backup that is restored.
+                    takenAt:
+                      type: string
+                      format: date-time
+                      description: When that backup was taken.
+                    slots:
+                      type: string
+                      description: The slots that are refilled, such as 0-5460.
+                    shards:
+                      type: array
+                      description: Indexes of the shards that are refilled.
+                      items: {type: integer, format: int32}
+                    attempt:
+                      type: integer
+                      format: int32
+                      description: Number of the present attempt. Each attempt has a new mover.
+                    failures:
+                      type: integer
+                      format: int32
+                      description: Number of attempts that have failed.
+                    inputs:
+                      type: string
+                      description: For the operator. It shows whether the spec has changed since the attempt began.
+                    retryAt:
+                      type: string
+                      format: date-time
+                      description: When the next attempt begins, after a failure.
+                    copiedKeys:
+                      type: integer
+                      format: int64
+                      description: Number of keys that have arrived.
+                    copiedBytes:
+                      type: integer
+                      format: int64
+                      description: Number of bytes that were read.
+                    totalBytes:
+                      type: integer
+                      format: int64
+                      description: Number of bytes to read, if it is known.
+                    lagBytes:
+                      type: integer
+                      format: int64
+                      description: How many bytes an import is behind its source.
+                    crossSlotCommands:
+                      type: integer
+                      format: int64
+                      description: >-
+                        Number of the source's writes that used keys of several slots. After the cut-over of an import, this cluster
+                        refuses such commands.
+                import:
+                  type: object
+                  description: The progress of spec.bootstrap.import.
+                  properties: *progress
                 nextSteps:
                   type: array
                   description: What the operator does next or waits for, with the rule that says so. For people; the words may change.

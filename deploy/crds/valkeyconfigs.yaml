@@ -199,7 +199,7 @@ spec:
                         minLength: 1
                         maxLength: 128
                         x-kubernetes-validations:
-                          - rule: '!(self in [''_operator'', ''_replication''])'
+                          - rule: '!(self in [''_operator'', ''_replication'', ''_operator-identity'', ''_operator-backup'', ''_operator-restore'', ''_operator-import''])'
                             messageExpression: >-
                               'username is \'' + self + '\', but this name is reserved for the operator'
                             message: username is reserved for the operator

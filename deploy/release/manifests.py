@@ -41,7 +41,9 @@ def with_image(file: pathlib.Path, image: str) -> str:
 
 
 def with_v06_columns(crd: pathlib.Path) -> str:
-    """Returns a CRD that prints just the columns of v0.6. The others come with -o wide."""
+    """Returns a CRD that prints just the columns of v0.6. The others come with -o wide. A kind that v0.6 lacks keeps its columns."""
+    if crd.stem not in V06_COLUMNS:
+        return crd.read_text()
     columns = V06_COLUMNS[crd.stem]
     lines, heading = only_line(crd, "additionalPrinterColumns:")
     end = heading + 1

@@ -26,7 +26,7 @@ class Release(unittest.TestCase):
         packaged = render({}, "--include-crds", chart=folder / f"valkey-operator-{DEFAULT_IMAGE.split(':')[1]}.tgz")
         self.assertEqual(render({"image": IMAGE}, "--include-crds"), packaged)
         crds = {key: item for key, item in packaged.items() if key.startswith("CustomResourceDefinition/")}
-        self.assertEqual(5, len(crds))
+        self.assertEqual(6, len(crds))
         self.assertEqual(crds, objects((folder / "crds.yaml").read_text()))
 
     def test_the_columns_of_v06_come_first_and_no_other_is_lost(self) -> None:

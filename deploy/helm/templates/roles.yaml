@@ -26,6 +26,17 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, create, patch, delete]
+  # Backups. The operator creates them on a schedule, and deletes them by the cluster's retention.
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeybackups]
+    verbs: [get, list, watch, create, delete]
+  - apiGroups: [valkey.gomomento.com]
+    resources: [valkeybackups/status]
+    verbs: [patch]
+  # The pod that runs a backup, a restore or an import reports its progress in the last line of its log.
+  - apiGroups: [""]
+    resources: [pods/log]
+    verbs: [get]
   # Gives a running pod more or less CPU and memory. Without it, such changes replace the pod.
   - apiGroups: [""]
     resources: [pods/resize]
@@ -76,7 +87,7 @@ metadata:
   {{- include "valkey-operator.metadata" (list . (dict "labels" (dict "rbac.authorization.k8s.io/aggregate-to-view" "true"))) }}
 rules:
   - apiGroups: [valkey.gomomento.com]
-    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeynodes, valkeybackups]
     verbs: [get, list, watch]
 ---
 # Becomes a part of edit and admin.
@@ -87,5 +98,5 @@ metadata:
   {{- include "valkey-operator.metadata" (list . (dict "labels" (dict "rbac.authorization.k8s.io/aggregate-to-edit" "true"))) }}
 rules:
   - apiGroups: [valkey.gomomento.com]
-    resources: [valkeyclusters, valkeyclusters/scale]
+    resources: [valkeyclusters, valkeyclusters/scale, valkeybackups]
     verbs: [create, update, patch, delete, deletecollection]

@@ -12,6 +12,18 @@ refused:
   - spec: {acl: [{username: app}, {username: _replication}]}
     field: spec.acl[1].username
     because: username is '_replication', but this name is reserved for the operator
+  - spec: {acl: [{username: _operator-identity}]}
+    field: spec.acl[0].username
+    because: username is '_operator-identity', but this name is reserved for the operator
+  - spec: {acl: [{username: _operator-backup}]}
+    field: spec.acl[0].username
+    because: username is '_operator-backup', but this name is reserved for the operator
+  - spec: {acl: [{username: _operator-restore}]}
+    field: spec.acl[0].username
+    because: username is '_operator-restore', but this name is reserved for the operator
+  - spec: {acl: [{username: _operator-import}]}
+    field: spec.acl[0].username
+    because: username is '_operator-import', but this name is reserved for the operator
   - spec: {acl: [{username: app on}]}
     field: spec.acl[0].username
     because: username is 'app on', but a username may contain only visible ASCII characters and no spaces

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** docs/user/API.md is made from the CRDs. {@code -Dtranscripts.write=true} writes it. */
 class ApiPageTest {
     private static final List<String> KINDS =
-            List.of("valkeyclusters", "valkeyconfigs", "valkeyimages", "valkeyroles", "valkeynodes");
+            List.of("valkeyclusters", "valkeybackups", "valkeyconfigs", "valkeyimages", "valkeyroles", "valkeynodes");
 
     /** Descriptions repeat limits and defaults for {@code kubectl explain}. The page has columns for those. */
     private static final Pattern REPEATED =
@@ -33,7 +33,7 @@ class ApiPageTest {
 
         <!-- ApiPageTest writes this page from deploy/crds. Change the descriptions there. -->
 
-        All kinds have the `apiVersion` `valkey.gomomento.com/v1alpha1`. [Concepts](CONCEPTS.md#the-five-kinds) explains how they relate.
+        All kinds have the `apiVersion` `valkey.gomomento.com/v1alpha1`. [Concepts](CONCEPTS.md#the-kinds) explains how they relate.
         `kubectl explain valkeycluster.spec` shows the same descriptions. In a field's name, `[]` stands for each item of a list.
         """;
 

@@ -36,6 +36,8 @@ class PluginIT {
         assertThatThrownBy(() -> kubectl(scenario, "valkey failover shop 7 -n")).hasMessageContaining("have a shard 7");
         assertThatThrownBy(() -> kubectl(scenario, "valkey status shoop -n"))
                 .hasMessageContaining("found 0 ValkeyClusters");
+        assertThatThrownBy(() -> kubectl(scenario, "valkey backup shop -n"))
+                .hasMessageContaining("set its spec.backup.store");
 
         kubectl(scenario, "valkey failover shop 0 -n");
         scenario.check(cluster).replaced(primary, LIMIT);

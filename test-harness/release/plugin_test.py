@@ -1,0 +1,130 @@
+"""What the kubectl plugin does with backups, against a kubectl that plays answers back. PluginIT runs it against Kubernetes."""
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+from rendering import DEPLOY, Tree
+
+# Each read of one ValkeyBackup takes the first line of "reads", and the last line stays.
+KUBECTL = """#!/bin/bash
+cd "${0%/*}"
+echo "$*" >>calls
+case $* in
+    *"get valkeyclusters"*) cat objects ;;
+    *"get valkeybackups"*--ignore-not-found*)
+        read -r answer <reads
+        [ "$(wc -l <reads)" = 1 ] || sed -i 1d reads
+        [ "$answer" != away ] && printf %s "$answer" ;;
+    *"get valkeybackups"*) cat backups ;;
+    *create*) cat >created ;;
+esac
+"""
+STORE: Tree = {"backup": {"store": {"volume": {"claimName": "backups"}}}}
+OWNED: Tree = {"namespace": "shop", "ownerReferences": [{"uid": "1"}]}
+
+
+def backup(name: str, status: Tree, cluster: str = "orders") -> Tree:
+    return {"kind": "ValkeyBackup", "metadata": {"name": name, "namespace": "shop", "creationTimestamp": name},
+            "spec": {"clusterRef": cluster}, "status": status}
+
+
+class Plugin(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self) -> None:
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, text in {"kubectl": KUBECTL, "sleep": "#!/bin/sh\n"}.items():
+            (self.folder / name).write_text(text)
+            (self.folder / name).chmod(0o755)
+        self.given(STORE, {})
+
+    def given(self, spec: Tree, status: Tree, *others: Tree) -> None:
+        cluster = {"kind": "ValkeyCluster", "metadata": {"name": "orders", "namespace": "shop", "uid": "1"}, "spec": spec, "status": status}
+        (self.folder / "objects").write_text(json.dumps({"items": [cluster, *others]}))
+
+    def reads(self, *answers: Tree | str) -> None:
+        lines = (answer if isinstance(answer, str) else json.dumps({"status": answer or None}) for answer in answers)
+        (self.folder / "reads").write_text("".join(line + "\n" for line in lines))
+
+    def run_plugin(self, *words: str, program: str = "kubectl-valkey", fails: str = "") -> list[str]:
+        result = subprocess.run([DEPLOY / "plugin" / program, *words], capture_output=True, text=True, timeout=60, check=False,
+                                stdin=subprocess.DEVNULL, env={"PATH": f"{self.folder}:{os.environ['PATH']}"})
+        self.assertEqual(1 if fails else 0, result.returncode, result.stderr)
+        self.assertIn(fails, result.stderr)
+        return result.stdout.splitlines()
+
+    def test_backup_prints_each_change_once_and_outlasts_a_failed_read(self) -> None:
+        running: Tree = {"state": "Running", "bytes": 10}
+        self.reads({}, running, "away", running, {"state": "Completed", "keys": 3, "bytes": 20, "location": "s3://b/monday", "message": ""})
+        self.assertEqual(["Pending", "Running, 10 bytes", "Completed, 3 keys, 20 bytes, in s3://b/monday"],
+                         self.run_plugin("backup", "orders", "monday", "-n", "shop"))
+        created = json.loads((self.folder / "created").read_text())
+        self.assertEqual(({"name": "monday"}, {"clusterRef": "orders"}), (created["metadata"], created["spec"]))
+        self.assertEqual([], [call for call in (self.folder / "calls").read_text().splitlines() if not call.startswith("-n shop ")])
+
+    def test_backup_fails_unless_it_is_completed(self) -> None:
+        self.reads({"state": "Failed", "message": "the store is full"})
+        self.assertEqual(["Failed: the store is full"], self.run_plugin("backup", "orders", "monday", fails="monday has failed"))
+        self.reads({}, "")
+        self.run_plugin("backup", "orders", "monday", fails="monday was deleted")
+        self.reads({"state": "Pending", "message": "Completed"})
+        self.run_plugin("backup", "orders", "monday", "--timeout=1s", fails="is not done after 1s, and goes on")
+
+    def test_backup_need_not_wait_or_be_named(self) -> None:
+        self.run_plugin("backup", "orders", "--no-wait")
+        self.assertRegex(json.loads((self.folder / "created").read_text())["metadata"]["name"], r"^orders-manual-\d{8}-\d{6}$")
+        self.assertNotIn("get valkeybackups", (self.folder / "calls").read_text())
+
+    def test_backup_creates_nothing_on_bad_input(self) -> None:
+        self.run_plugin("backup", "orders", "--timeout", "soon", fails="--timeout is 'soon'")
+        self.run_plugin("backup", "ordres", fails="found 0 ValkeyClusters")
+        self.given({}, {})
+        self.run_plugin("backup", "orders", fails="set its spec.backup.store")
+        self.assertFalse((self.folder / "created").exists())
+
+    def test_backup_is_completed_by_the_shell(self) -> None:
+        self.assertIn("backup", self.run_plugin("", program="kubectl_complete-valkey"))
+
+    def test_status_shows_the_last_five_backups_of_this_cluster(self) -> None:
+        self.given(STORE, {"backup": {"lastBackup": "b5", "lastSuccess": "03:00", "next": "04:00"}})
+        items = [backup("b6", {"state": "Failed", "message": "the store is full"}), backup("b7", {}, cluster="other"),
+                 *(backup(f"b{day}", {"state": "Completed", "takenAt": "03:00", "keys": 0, "bytes": 20}) for day in range(6))]
+        (self.folder / "backups").write_text(json.dumps({"items": items}))
+        lines = self.run_plugin("status", "orders")
+        self.assertIn("Backups: b5 was taken at 03:00, the next is due at 04:00", lines)
+        self.assertEqual(["BACKUP  STATE      TAKEN  KEYS  BYTES  MESSAGE",
+                          *(f"b{day}      Completed  03:00  0     20" for day in range(2, 6)),
+                          "b6      Failed     -      -     -      the store is full"], lines[-6:])
+
+    def test_status_reads_backups_from_a_file(self) -> None:
+        self.given({"backup": STORE["backup"] | {"suspend": True}}, {}, backup("b1", {"state": "Running"}))
+        lines = self.run_plugin("status", "orders", "-f", str(self.folder / "objects"))
+        self.assertIn("Backups: none is completed, the schedule is suspended", lines)
+        self.assertEqual(["b1", "Running"], lines[-1].split()[:2])
+
+    def test_status_shows_progress_to_a_user_who_may_not_list_backups(self) -> None:
+        cases: dict[str, Tree] = {
+            "Restore: Running, backup b1, taken at 03:00, slots 0-99, 7 keys, 33 %": {"restore": {
+                "state": "Running", "backup": "b1", "takenAt": "03:00", "slots": "0-99", "copiedKeys": 7,
+                "copiedBytes": 1, "totalBytes": 3}},
+            "Restore: Failed, next attempt at 04:00: no such bucket": {"restore": {
+                "state": "Failed", "retryAt": "04:00", "message": "no such bucket", "slots": ""}},
+            "Import: Running": {"import": {"state": "Running", "totalBytes": 0, "crossSlotCommands": 0, "message": ""}},
+            "Import: Following, 0 bytes behind, 2 commands across slots": {"import": {
+                "state": "Following", "lagBytes": 0, "crossSlotCommands": 2}}}
+        for line, status in cases.items():
+            self.given({}, status)
+            self.assertEqual([line, ""], self.run_plugin("status", "orders")[1:3])
+
+    def test_no_command_takes_the_mover_for_a_server(self) -> None:
+        server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}
+        self.given({"replicasPerShard": 1}, {"state": "Active", "nodes": [server]},
+                   {"kind": "Pod", "metadata": OWNED | {"name": "orders-backup"}, "spec": {"nodeName": "node1"}},
+                   {"kind": "ValkeyNode", "metadata": OWNED | {"name": "orders-f0000"}, "spec": {"shard": 0}})
+        said = [*self.run_plugin("status", "orders"), *self.run_plugin("cli", "orders"), *self.run_plugin("failover", "orders", "0")]
+        everything = "\n".join(said) + (self.folder / "calls").read_text()
+        self.assertRegex(everything, "(?s)0 +orders-f0000 .*exec -i orders-f0000 .*/pods/orders-f0000/eviction")
+        self.assertNotIn("orders-backup", everything)

@@ -15,6 +15,7 @@ resources:
 logLevel: info
 defaultZoneSpread: bestEffort
 watchNamespace: ""
+moverImage: ""
 
 nodeSelector: {}
 tolerations: []

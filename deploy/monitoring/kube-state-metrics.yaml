@@ -39,6 +39,74 @@ spec:
           each:
             type: Gauge
             gauge: {path: [status, desiredNodes]}
+        - name: backup_last_success
+          help: When the newest completed backup was taken, in seconds since 1970.
+          each:
+            type: Gauge
+            gauge: {path: [status, backup, lastSuccess]}
+        - name: backup_next
+          help: When the next scheduled backup is due, in seconds since 1970.
+          each:
+            type: Gauge
+            gauge: {path: [status, backup, next]}
+        - name: restore_state
+          help: 1 for the present state of a restore.
+          each:
+            type: StateSet
+            stateSet: {path: [status, restore, state], labelName: state, list: [Pending, Running, Completed, Failed]}
+        - name: restore_failures
+          help: Attempts of the restore that have failed.
+          each:
+            type: Gauge
+            gauge: {path: [status, restore, failures]}
+        - name: restore_copied_keys
+          help: Keys that the restore has written.
+          each:
+            type: Gauge
+            gauge: {path: [status, restore, copiedKeys]}
+        - name: import_state
+          help: 1 for the present state of an import.
+          each:
+            type: StateSet
+            stateSet: {path: [status, import, state], labelName: state, list: [Pending, Running, Following, Completed, Failed]}
+        - name: import_failures
+          help: Attempts of the import that have failed.
+          each:
+            type: Gauge
+            gauge: {path: [status, import, failures]}
+        - name: import_copied_keys
+          help: Keys that the import has written.
+          each:
+            type: Gauge
+            gauge: {path: [status, import, copiedKeys]}
+        - name: import_lag_bytes
+          help: Bytes that the import is behind its source.
+          each:
+            type: Gauge
+            gauge: {path: [status, import, lagBytes]}
+    - groupVersionKind: {group: valkey.gomomento.com, version: v1alpha1, kind: ValkeyBackup}
+      metricNamePrefix: valkey_backup
+      errorLogV: 4
+      labelsFromPath:
+        namespace: [metadata, namespace]
+        cluster_name: [spec, clusterRef]
+        backup_name: [metadata, name]
+      metrics:
+        - name: state
+          help: 1 for the present state.
+          each:
+            type: StateSet
+            stateSet: {path: [status, state], labelName: state, list: [Pending, Running, Completed, Failed]}
+        - name: bytes
+          help: Size of the backup.
+          each:
+            type: Gauge
+            gauge: {path: [status, bytes]}
+        - name: keys
+          help: Keys in the backup.
+          each:
+            type: Gauge
+            gauge: {path: [status, keys]}
     - groupVersionKind: {group: valkey.gomomento.com, version: v1alpha1, kind: ValkeyNode}
       metricNamePrefix: valkey_node
       errorLogV: 4

@@ -5,7 +5,7 @@ metadata:
   name: valkey-state-metrics
 rules:
   - apiGroups: [valkey.gomomento.com]
-    resources: [valkeyclusters, valkeynodes]
+    resources: [valkeyclusters, valkeynodes, valkeybackups]
     verbs: [list, watch]
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]

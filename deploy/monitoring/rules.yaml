@@ -2,11 +2,17 @@
 groups:
   - name: valkey
     rules:
-      # This also finds a cluster without any status, and one that goes from one bad state to the next.
+      # This also finds a cluster without any status, and one that goes from one bad state to the next. A new cluster is
+      # not stuck while keys arrive, nor while its import follows the source, which may last for days.
       - alert: ValkeyClusterNotActive
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_created)
           unless on (namespace, cluster_name) valkey_cluster_state{state="Active"} == 1
+          unless on (namespace, cluster_name) (
+            valkey_cluster_state{state="Creating"} == 1 and on (namespace, cluster_name) (
+              valkey_cluster_import_state{state="Following"} == 1
+              or delta(valkey_cluster_import_copied_keys[5m]) > 0
+              or delta(valkey_cluster_restore_copied_keys[5m]) > 0))
         for: 15m
         labels: {severity: critical}
         annotations:
@@ -17,6 +23,49 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.namespace }}/{{ $labels.cluster_name }} has lost data; the condition DataLost says which"
+      - alert: ValkeyBackupFailing
+        expr: >-
+          max by (namespace, cluster_name) (valkey_cluster_condition{type="BackupFailing"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The backups of {{ $labels.namespace }}/{{ $labels.cluster_name }} fail or are overdue; the condition BackupFailing says why"
+      # This needs no operator that would set a condition. A cluster that is being created has nothing to back up.
+      - alert: ValkeyBackupOverdue
+        expr: >-
+          time() - max by (namespace, cluster_name) (valkey_cluster_backup_next) > 3600
+          unless on (namespace, cluster_name) valkey_cluster_state{state="Creating"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A backup of {{ $labels.namespace }}/{{ $labels.cluster_name }} was due more than an hour ago; check that the operator runs"
+      # The count also finds attempts that fail again and again, with the state Running in between.
+      - alert: ValkeyRestoreFailed
+        expr: >-
+          max by (namespace, cluster_name) (
+            valkey_cluster_restore_state{state="Failed"} == 1 or valkey_cluster_restore_failures >= 3)
+          unless on (namespace, cluster_name) valkey_cluster_restore_state{state="Completed"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The restore of {{ $labels.namespace }}/{{ $labels.cluster_name }} fails; status.restore.message says why"
+      - alert: ValkeyRestoreWaiting
+        expr: >-
+          max by (namespace, cluster_name) (valkey_cluster_restore_state{state="Pending"}) == 1
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "The restore of {{ $labels.namespace }}/{{ $labels.cluster_name }} does not begin; status.restore.message says what it waits for"
+      # Only a warning, because the source still serves the clients.
+      - alert: ValkeyImportFailed
+        expr: >-
+          max by (namespace, cluster_name) (
+            valkey_cluster_import_state{state="Failed"} == 1 or valkey_cluster_import_failures >= 3)
+          unless on (namespace, cluster_name) valkey_cluster_import_state{state=~"Following|Completed"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The import into {{ $labels.namespace }}/{{ $labels.cluster_name }} fails; status.import.message says why"
       # cert-manager renews 30 days before the end, too, and gets time for it.
       - alert: ValkeyCertificateExpiring
         expr: >-

@@ -62,6 +62,12 @@ spec:
             matchLabels: {valkey-client: orders}
       ports:
         - port: 6379
+    # The pods that run this cluster's backups, restores and imports.
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: valkey-mover, app.kubernetes.io/instance: orders}
+      ports:
+        - port: 6379
     # The pods of the cluster and the operator also need the cluster bus.
     - from:
         - podSelector:

@@ -103,3 +103,170 @@ tests:
       - expr: *ValkeyOperatorSilent
         eval_time: 22m
         exp_samples: []
+  - name: an import that copies, follows, and then follows no more
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_created{namespace="shop",cluster_name="cache"}'
+        values: 1x100
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
+        values: 1x100
+      - series: 'valkey_cluster_import_copied_keys{namespace="shop",cluster_name="cache"}'
+        values: 0+1000x30 30000x69
+      - series: 'valkey_cluster_import_state{namespace="shop",cluster_name="cache",state="Following"}'
+        values: 0x30 1x39 0x30
+    promql_expr_test:
+      - expr: *ValkeyClusterNotActive
+        eval_time: 29m
+        exp_samples: []
+      - expr: *ValkeyClusterNotActive
+        eval_time: 70m
+        exp_samples: []
+      - expr: *ValkeyClusterNotActive
+        eval_time: 88m
+        exp_samples: [{value: 1}]
+  - name: an import that follows into an Invalid cluster
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_created{namespace="shop",cluster_name="cache"}'
+        values: 1x20
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
+        values: 0x20
+      - series: 'valkey_cluster_import_state{namespace="shop",cluster_name="cache",state="Following"}'
+        values: 1x20
+    promql_expr_test:
+      - expr: *ValkeyClusterNotActive
+        eval_time: 16m
+        exp_samples: [{value: 1}]
+  - name: a long restore that stalls
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_created{namespace="shop",cluster_name="cache"}'
+        values: 1x60
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
+        values: 1x60
+      - series: 'valkey_cluster_restore_copied_keys{namespace="shop",cluster_name="cache"}'
+        values: 0+1000x30 30000x30
+    promql_expr_test:
+      - expr: *ValkeyClusterNotActive
+        eval_time: 30m
+        exp_samples: []
+      - expr: *ValkeyClusterNotActive
+        eval_time: 52m
+        exp_samples: [{value: 1}]
+  - name: a failed backup, then a good one
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_condition{namespace="shop",cluster_name="cache",type="BackupFailing"}'
+        values: 1x10 stale
+    promql_expr_test:
+      - expr: &ValkeyBackupFailing count(ALERTS{alertname="ValkeyBackupFailing",alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: *ValkeyBackupFailing
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyBackupFailing
+        eval_time: 12m
+        exp_samples: []
+  - name: a backup that nobody starts, until the operator is back
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_backup_next{namespace="shop",cluster_name="cache"}'
+        values: 600x80 87000x5
+    promql_expr_test:
+      - expr: &ValkeyBackupOverdue count(ALERTS{alertname="ValkeyBackupOverdue",alertstate="firing"})
+        eval_time: 70m
+        exp_samples: []
+      - expr: *ValkeyBackupOverdue
+        eval_time: 77m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyBackupOverdue
+        eval_time: 82m
+        exp_samples: []
+  - name: a schedule of a cluster that is being created
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_backup_next{namespace="shop",cluster_name="cache"}'
+        values: 600x80
+      - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
+        values: 1x80
+    promql_expr_test:
+      - expr: *ValkeyBackupOverdue
+        eval_time: 77m
+        exp_samples: []
+  - name: a refused restore that is corrected
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_restore_state{namespace="shop",cluster_name="cache",state="Failed"}'
+        values: 1x10 0x5
+    promql_expr_test:
+      - expr: &ValkeyRestoreFailed count(ALERTS{alertname="ValkeyRestoreFailed",alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: *ValkeyRestoreFailed
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyRestoreFailed
+        eval_time: 12m
+        exp_samples: []
+  - name: a restore whose fourth attempt works
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_restore_failures{namespace="shop",cluster_name="cache"}'
+        values: 0x4 1x4 2x4 3x20
+      - series: 'valkey_cluster_restore_state{namespace="shop",cluster_name="cache",state="Completed"}'
+        values: 0x24 1x10
+    promql_expr_test:
+      - expr: *ValkeyRestoreFailed
+        eval_time: 14m
+        exp_samples: []
+      - expr: *ValkeyRestoreFailed
+        eval_time: 21m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyRestoreFailed
+        eval_time: 26m
+        exp_samples: []
+  - name: a lost shard that waits for a decision
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_restore_state{namespace="shop",cluster_name="cache",state="Pending"}'
+        values: 1x15 0x5
+    promql_expr_test:
+      - expr: &ValkeyRestoreWaiting count(ALERTS{alertname="ValkeyRestoreWaiting",alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: *ValkeyRestoreWaiting
+        eval_time: 11m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyRestoreWaiting
+        eval_time: 17m
+        exp_samples: []
+  - name: a refused import that is corrected
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_import_state{namespace="shop",cluster_name="cache",state="Failed"}'
+        values: 1x10 0x5
+    promql_expr_test:
+      - expr: &ValkeyImportFailed count(ALERTS{alertname="ValkeyImportFailed",alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: *ValkeyImportFailed
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyImportFailed
+        eval_time: 12m
+        exp_samples: []
+  - name: an import that follows after three failures
+    interval: 1m
+    input_series:
+      - series: 'valkey_cluster_import_failures{namespace="shop",cluster_name="cache"}'
+        values: 3x20
+      - series: 'valkey_cluster_import_state{namespace="shop",cluster_name="cache",state="Following"}'
+        values: 0x10 1x10
+    promql_expr_test:
+      - expr: *ValkeyImportFailed
+        eval_time: 6m
+        exp_samples: [{value: 1}]
+      - expr: *ValkeyImportFailed
+        eval_time: 12m
+        exp_samples: []

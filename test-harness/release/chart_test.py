@@ -122,12 +122,18 @@ class Options(unittest.TestCase):
         self.assertEqual(pod(render({})), pod(render(hostile)))
 
     def test_each_setting_restarts_the_operator(self) -> None:
-        settings: list[tuple[str, Any]] = [("defaultZoneSpread", "required"), ("watchNamespace", "123"), ("monitoring.metricsPort", 9000)]
+        settings: list[tuple[str, Any]] = [("defaultZoneSpread", "required"), ("watchNamespace", "123"), ("monitoring.metricsPort", 9000),
+                                           ("moverImage", "registry.example/mover:1")]
         usual = pod(render({}))["metadata"]
         for path, value in settings:
             rendered = render(nested(path, value))
             self.assertEqual(str(value), rendered["ConfigMap/valkey-operator-config"]["data"][path.split(".")[-1]])
             self.assertNotEqual(usual, pod(rendered)["metadata"])
+
+    def test_an_operator_for_one_namespace_is_told_the_image_of_the_mover(self) -> None:
+        values: Tree = {"image": "registry.example/operator:1", "watchNamespace": "shop"}
+        for own, expected in (("", values["image"]), ("registry.example/mover:1", "registry.example/mover:1")):
+            self.assertEqual(expected, render(values | {"moverImage": own})["ConfigMap/valkey-operator-config"]["data"]["moverImage"])
 
     def test_one_namespace_has_every_cluster_scoped_right_and_no_other(self) -> None:
         rendered = render({"watchNamespace": "shop"})
@@ -175,6 +181,7 @@ class Options(unittest.TestCase):
     def test_bad_values_are_refused_by_name(self) -> None:
         bad: list[tuple[str, Any]] = [
             ("image", ""), ("image", None), ("image", "a b"), ("image", {"tag": "1"}), ("imagePullPolicy", "always"),
+            ("moverImage", "a b"), ("moverImage", {"tag": "1"}),
             ("imagePullSecrets", ["login"]), ("replicaCount", -1), ("resources.limits.memory", "1GB"), ("resources.limit", {}),
             ("logLevel", ""), ("logLevel", None), ("defaultZoneSpread", "strict"), ("watchNamespace", "a,b"), ("nodeSelectors", {}),
             ("nodeSelector.pool", True), ("tolerations", [{"effect": "Never"}]), ("affinity.node", {}), ("priorityClassName", "High"),
@@ -203,7 +210,7 @@ class EarlierChart(unittest.TestCase):
         settings = rendered["ConfigMap/valkey-operator-config"]["data"]
         return {"selector": rendered["Deployment/valkey-operator"]["spec"]["selector"], "secrets": spec.get("imagePullSecrets") or [],
                 "container": {name: spec["containers"][0].get(name) for name in ("name", "image", "env", "resources")},
-                "settings": {name: value for name, value in settings.items() if value not in ("", "0", None)},
+                "settings": {name: value for name, value in settings.items() if value not in ("", "0", None) and name != "moverImage"},
                 "bindings": {key: (item["roleRef"], item["subjects"]) for key, item in rendered.items() if "RoleBinding/" in key},
                 "objects": {key for key in rendered if not key.startswith("Service/")}}
 

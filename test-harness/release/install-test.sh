@@ -22,7 +22,7 @@ health() {
     {
         kubectl get valkeycluster/sample -o go-template='obj = {metadata = {generation = {{.metadata.generation}} },
             status = {state = "{{.status.state}}", observedGeneration = {{.status.observedGeneration}} } }'
-        echo " print((function() $(grep '^  ' deploy/argocd-health.yaml) end)().status)"
+        echo " print((function() $(sed -n '/_ValkeyCluster:/,/^resource/{/^  /p}' deploy/argocd-health.yaml) end)().status)"
     } | lua5.1 -
 }
 

@@ -41,6 +41,10 @@ defaultZoneSpread: {{ quote .Values.defaultZoneSpread }}
 {{- with .Values.watchNamespace }}
 watchNamespace: {{ quote . }}
 {{- end }}
+{{- /* Without this key, the operator looks the image up in its own pod, which is outside of a watchNamespace. */}}
+{{- if or .Values.moverImage .Values.watchNamespace }}
+moverImage: {{ .Values.moverImage | default .Values.image | quote }}
+{{- end }}
 {{- with include "valkey-operator.metricsPort" . }}
 metricsPort: {{ quote . }}
 {{- end }}

@@ -41,6 +41,11 @@ class RightsIT {
             Map.entry("configmaps delete", "only an adoption, as in AdoptionIT"),
             Map.entry("valkeyclusters.valkey.gomomento.com patch", "only an adoption, as in AdoptionIT"),
             Map.entry("valkeynodes.valkey.gomomento.com patch", "only an adoption, as in AdoptionIT"),
+            Map.entry("valkeybackups.valkey.gomomento.com get", "reads a ValkeyBackup past the mirror"),
+            Map.entry("valkeybackups.valkey.gomomento.com create", "only a schedule of backups, as in BackupIT"),
+            Map.entry("valkeybackups.valkey.gomomento.com delete", "only a retention of backups, as in BackupIT"),
+            Map.entry("valkeybackups.valkey.gomomento.com/status patch", "only a backup, as in BackupIT"),
+            Map.entry("pods/log get", "only the progress of a mover, as in BackupIT"),
             Map.entry("services delete", "only the end of spec.external, as in ExternalIT"),
             Map.entry(
                     "endpointslices.discovery.k8s.io create",

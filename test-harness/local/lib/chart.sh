@@ -23,6 +23,8 @@ ensure_helm() {
 }
 
 test_chart() {
+    ensure_packages jq jq
+    ensure_packages lua5.1 lua5.1
     ensure_helm
     # Debian's python3-yaml is only for Debian's Python, which may not be the first on the PATH.
     ensure_packages /usr/lib/python3/dist-packages/yaml python3-yaml

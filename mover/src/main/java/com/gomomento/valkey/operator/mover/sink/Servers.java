@@ -1,0 +1,95 @@
+package com.gomomento.valkey.operator.mover.sink;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
+import com.gomomento.valkey.operator.mover.wire.Connection;
+import com.gomomento.valkey.operator.mover.wire.Endpoint;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Login;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import com.gomomento.valkey.operator.mover.wire.ServerError;
+import com.gomomento.valkey.operator.mover.wire.Tls;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Logs in to the servers of the operator's cluster. An address may have gone to another server, so each must prove its id. */
+public final class Servers {
+
+    /** A server answers nothing while it restores a large value, or flushes many keys. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Asks one server. */
+    interface Caller {
+        Reply call(String... words) throws IOException;
+    }
+
+    private Servers() {}
+
+    /**
+     * Returns a connection to this very server.
+     *
+     * @throws Failure if it can't be reached, refuses the login, or is another
+     */
+    public static Connection logIn(Cluster cluster, Cluster.Node node) {
+        Connection connection = connect(cluster, node);
+        try {
+            String id = cluster.mode() == Cluster.Mode.CLUSTER
+                    ? ClusterNodes.read(connection).myself().id()
+                    : Info.read(connection, "server").text("run_id");
+            if (id.equals(node.id())) {
+                return connection;
+            }
+        } catch (IOException e) {
+            connection.close();
+            throw lost(node, e);
+        }
+        connection.close();
+        throw new Failure("another server has taken the place of the one in pod " + node.pod());
+    }
+
+    private static Connection connect(Cluster cluster, Cluster.Node node) {
+        try {
+            Login login = Login.of(
+                    cluster.username(), Files.readString(cluster.passwordFile()).strip());
+            Optional<Tls> tls = cluster.tls()
+                    .map(files -> Tls.ofCluster(files.serverName(), files.caFile(), files.certFile(), files.keyFile()));
+            return Connection.open(new Endpoint(node.ip(), node.port(), tls, Optional.of(login)), TIMEOUT);
+        } catch (IOException e) {
+            throw new Failure("the mover can't log in to pod " + node.pod() + ": " + why(e), e);
+        }
+    }
+
+    /** Returns the slots that a server owns and is not giving away. It fails if the server is no primary. */
+    static SlotSet slots(Cluster.Mode mode, Cluster.Node node, Caller server) throws IOException {
+        if (!Info.parse(server.call("INFO", "replication").text()).is("role", "master")) {
+            throw new Failure("pod " + node.pod() + " is no longer a primary");
+        }
+        if (mode == Cluster.Mode.STANDALONE) {
+            return SlotSet.ALL;
+        }
+        ClusterNodes.Node myself =
+                ClusterNodes.parse(server.call("CLUSTER", "NODES").text()).myself();
+        return myself.slots().minus(myself.open());
+    }
+
+    static Failure lost(Cluster.Node node, IOException e) {
+        return new Failure(
+                e instanceof ServerError
+                        ? "pod " + node.pod() + " answered the mover with: " + why(e)
+                        : "the mover lost its connection to pod " + node.pod() + ": " + why(e),
+                e);
+    }
+
+    private static String why(IOException e) {
+        return sentence(Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName()));
+    }
+
+    /** Makes a server's words the end of a sentence. An unknown command's arguments are users' data, and are left out. */
+    static String sentence(String line) {
+        return line.replaceFirst(", with args beginning with.*", "").replaceFirst("[.\\s]+$", "");
+    }
+}

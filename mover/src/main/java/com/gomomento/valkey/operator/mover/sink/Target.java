@@ -1,0 +1,229 @@
+package com.gomomento.valkey.operator.mover.sink;
+
+import com.gomomento.valkey.operator.core.model.SlotRange;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Connection;
+import com.gomomento.valkey.operator.mover.wire.KeySlot;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The operator's cluster as a place to write to. It has one connection to each primary, and never opens another. Commands for one shard
+ * are applied in order. They are sent when a batch is full, and by {@link #flush}. A call waits while too many have no reply.
+ *
+ * <p>An error reply is thrown by a later call, at the latest by {@link #await}: a {@link Failure} if it is about the server's state, a
+ * {@link Refusal} if memory has run out, and otherwise a {@link CommandRefused}. Commands behind it have perhaps been applied.
+ *
+ * <p>It is for one thread at a time. Any thread may call {@link #confirmed} and {@link #close}.
+ */
+public final class Target implements AutoCloseable {
+
+    private final List<Pipeline> pipelines = new ArrayList<>();
+    private final List<Watch> watches = new ArrayList<>();
+    private final int[] owners = new int[SlotSet.COUNT];
+    private boolean mayEvict;
+    private volatile long mark;
+
+    private Target() {
+        Arrays.fill(owners, -1);
+    }
+
+    /** Logs in to the primaries, which must own all slots. */
+    public static Target open(Cluster cluster) {
+        return open(cluster, SlotSet.ALL);
+    }
+
+    /**
+     * Logs in to the primaries.
+     *
+     * @param slots those that will be written to
+     * @throws Failure unless each of them has exactly one owner that is not giving it away
+     */
+    public static Target open(Cluster cluster, SlotSet slots) {
+        Target target = new Target();
+        try {
+            SlotSet missing = slots;
+            for (Cluster.Shard shard : cluster.shards()) {
+                missing = missing.minus(target.add(cluster, shard, slots));
+            }
+            if (!missing.isEmpty()) {
+                throw new Failure(missing.size() + " slots are on none of the expected primaries, or are moving");
+            }
+            return target;
+        } catch (RuntimeException e) {
+            target.close();
+            throw e;
+        }
+    }
+
+    private SlotSet add(Cluster cluster, Cluster.Shard shard, SlotSet wanted) {
+        Connection connection = Servers.logIn(cluster, shard.primary());
+        Pipeline pipeline;
+        try {
+            pipeline = new Pipeline(Primary.read(cluster.mode(), shard, connection), connection, () -> mark);
+        } catch (IOException e) {
+            connection.close();
+            throw Servers.lost(shard.primary(), e);
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+        SlotSet slots = pipeline.primary().slots().and(wanted);
+        pipelines.add(pipeline);
+        watches.add(new Watch(pipeline, slots));
+        pipeline.start();
+        for (SlotRange range : slots.ranges()) {
+            for (int slot = range.first(); slot <= range.last(); slot++) {
+                if (owners[slot] >= 0) {
+                    throw new Failure("two primaries claim slot " + slot);
+                }
+                owners[slot] = pipelines.size() - 1;
+            }
+        }
+        return slots;
+    }
+
+    /** Returns the primaries, in the order of the task's shards. */
+    public List<Primary> primaries() {
+        return pipelines.stream().map(Pipeline::primary).toList();
+    }
+
+    /** Returns the primary that owns a slot. */
+    public Primary primaryOf(int slot) {
+        return pipelines.get(owner(slot)).primary();
+    }
+
+    /** Returns the longest payload that some primary takes and the mover can hold. */
+    public long largestValue() {
+        return primaries().stream().mapToLong(Primary::largestValue).max().orElse(0);
+    }
+
+    /** Lets the servers evict keys from now on. Otherwise {@link #verify} refuses to go on once one has. */
+    public void allowEvictions() {
+        mayEvict = true;
+    }
+
+    /** Throws a {@link Refusal} if the key's primary lacks its database, or can't hold its type or its size. Nothing is sent. */
+    public void admit(Entry.Key key) {
+        Primary primary = primaryOf(KeySlot.of(key.name()));
+        primary.requireDatabase(key.database());
+        primary.requireRoomFor(key);
+    }
+
+    /**
+     * Admits a key and sends it, even if its TTL has passed. The reader may go on afterwards. It must not be called inside
+     * {@code MULTI}, because it sometimes waits for the replicas.
+     *
+     * @param replace false leaves an existing key as it is, and counts it in {@link #takenKeys}
+     */
+    public void restore(Entry.Key key, boolean replace) {
+        int owner = owner(KeySlot.of(key.name()));
+        Pipeline pipeline = pipelines.get(owner);
+        pipeline.primary().requireRoomFor(key);
+        pipeline.select(key.database(), true);
+        pipeline.restore(key, replace);
+        watches.get(owner).pace();
+    }
+
+    /** Returns how many keys were found to exist already. It is complete after {@link #await}. */
+    public long takenKeys() {
+        return pipelines.stream().mapToLong(Pipeline::takenKeys).sum();
+    }
+
+    /** Sends a command, other than {@code SELECT}, to a slot's primary. Its reply must hold no error, not even inside an array. */
+    public void send(int slot, int database, byte[]... words) {
+        send(pipelines.get(owner(slot)), database, words);
+    }
+
+    /** Sends a command to each primary, as {@link #send} does. */
+    public void sendToAll(int database, byte[]... words) {
+        pipelines.forEach(pipeline -> send(pipeline, database, words));
+    }
+
+    private static void send(Pipeline pipeline, int database, byte[]... words) {
+        pipeline.select(database, false);
+        pipeline.send(new Sent.Write(words[0]), words);
+    }
+
+    /** Sends a command behind all others of its shard, and returns the reply. An error reply is thrown. */
+    public Reply call(int slot, int database, byte[]... words) {
+        Reply reply = ask(slot, database, words);
+        if (reply instanceof Reply.Rejected(String line)) {
+            throw new Sent.Write(words[0]).rejectedBy(primaryOf(slot), line);
+        }
+        return reply;
+    }
+
+    /** Like {@link #call}, but returns an error as a reply. */
+    public Reply ask(int slot, int database, byte[]... words) {
+        Pipeline pipeline = pipelines.get(owner(slot));
+        pipeline.select(database, false);
+        return pipeline.ask(words);
+    }
+
+    /** Sends a command to each primary, and returns their replies, which may be errors, in the order of {@link #primaries}. */
+    public List<Reply> askAll(byte[]... words) {
+        return pipelines.stream().map(pipeline -> pipeline.ask(words)).toList();
+    }
+
+    /** Gives all commands so far a position, such as the offset in a replication stream. Positions start at 0 and never fall. */
+    public void mark(long position) {
+        mark = position;
+    }
+
+    /** Returns a position up to which all commands have been applied. It is the last mark once all replies are in. */
+    public long confirmed() {
+        // The mark is read first: the commands before it are in their pipelines by then.
+        long confirmed = mark;
+        for (Pipeline pipeline : pipelines) {
+            confirmed = Math.min(confirmed, pipeline.confirmed());
+        }
+        return confirmed;
+    }
+
+    /** Sends the commands that still wait for their batch to fill. */
+    public void flush() {
+        pipelines.forEach(Pipeline::flush);
+    }
+
+    /** Returns when all commands have been applied. */
+    public void await() {
+        flush();
+        pipelines.forEach(Pipeline::await);
+    }
+
+    /**
+     * Awaits all commands, and makes sure that each primary still has its role and its slots, and has evicted nothing. It also keeps idle
+     * connections open, so it should be called every few seconds, outside {@code MULTI}.
+     */
+    public void verify() {
+        await();
+        watches.forEach(watch -> watch.verify(mayEvict));
+    }
+
+    /** Returns when the replicas have all that was sent here, and {@link #verify} has passed after that. The wait is bounded. */
+    public void finish() {
+        verify();
+        watches.forEach(Watch::awaitReplicas);
+        verify();
+    }
+
+    private int owner(int slot) {
+        if (owners[slot] < 0) {
+            throw new IllegalArgumentException("slot " + slot + " is not among those that are written to");
+        }
+        return owners[slot];
+    }
+
+    @Override
+    public void close() {
+        pipelines.forEach(Pipeline::close);
+    }
+}

@@ -227,7 +227,7 @@ with_status() {
 }
 
 # command_bench NAME ARGUMENT...: hands over to test-harness/bench/NAME, with the same facts as integration tests
-# have. JMH's, which measure a class alone, need no instance.
+# have. JMH's, which measure a class alone, need no instance, nor do those that say so: they start their own servers.
 command_bench() {
     local name=${1:-} known
     known=$(find "$ROOT/test-harness/bench" -maxdepth 1 -type f -perm -100 ! -name '*.sh' -printf '%f ' 2>/dev/null || true)
@@ -236,7 +236,9 @@ command_bench() {
     fi
     shift
     ensure_jdk25
-    if ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
+    if grep -q 'Needs no instance' "$ROOT/test-harness/bench/$name"; then
+        export_server_roots
+    elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running
         export_facts
     fi

@@ -9,12 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A real module with a data type of its own, compiled from {@code counter-module.c}. It needs gcc. */
-final class CounterModule {
+public final class CounterModule {
 
     private CounterModule() {}
 
     /** Compiles the module into a folder, and returns the directive that loads it. */
-    static String directive(Path folder, int version) throws IOException, InterruptedException {
+    public static String directive(Path folder, int version) throws IOException, InterruptedException {
         String file = folder.resolve("counter-" + version + ".so").toString();
         Process gcc = new ProcessBuilder(
                         "gcc", "-shared", "-fPIC", "-nostdlib", "-DVERSION=" + version, "-o", file, "-xc", "-")

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.store;
 
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.task.StoreSpec;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,15 @@ import java.util.OptionalLong;
  * {@link Failure} or a {@link Refusal} whose message is ready for users. Several threads may use one store.
  */
 public interface Store extends AutoCloseable {
+    /** Opens the store, without contacting it. No call waits much longer than a minute for a store that stalls. */
+    static Store open(StoreSpec spec) {
+        return new WatchedStore(
+                switch (spec) {
+                    case StoreSpec.S3 s3 -> new S3Store(s3);
+                    case StoreSpec.Volume volume -> new VolumeStore(volume);
+                });
+    }
+
     /** Returns how messages name a file, such as {@code s3://bucket/prefix/path}. */
     String location(String path);
 
@@ -24,16 +34,16 @@ public interface Store extends AutoCloseable {
     /** Reads a file of at most 16 MiB, or nothing if the store says that there is no such file. */
     Optional<byte[]> readSmall(String path);
 
-    /** Begins a file, which appears only when it is completed. */
-    Upload upload(String path);
+    /** Begins a file, which appears only when it is completed. It may get larger than expected. */
+    Upload upload(String path, long expectedBytes);
 
     /**
      * Writes a small file unless it exists. Some S3-compatible stores ignore that condition.
      *
-     * @param writer begins the name of a temporary file, if the store needs one
+     * @param draft the path of an upload, if the store needs one
      * @return false if the file existed
      */
-    boolean create(String path, byte[] content, String writer);
+    boolean create(String path, byte[] content, String draft);
 
     /** Returns the names of the files right in a folder that begin with {@code start}. */
     List<String> list(String folder, String start);
@@ -51,12 +61,16 @@ public interface Store extends AutoCloseable {
     void close();
 
     /** A file that is being written, by one thread. */
-    interface Upload {
+    interface Upload extends AutoCloseable {
         /** Adds bytes. It waits while the store is behind. */
         void write(byte[] bytes, int offset, int length);
 
         /** Makes the file appear, and last. */
         void complete();
+
+        /** Stops writing. What was not completed may stay among the {@link Store#unfinished} uploads. */
+        @Override
+        void close();
     }
 
     /**

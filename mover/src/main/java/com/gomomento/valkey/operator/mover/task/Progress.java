@@ -55,6 +55,7 @@ public final class Progress {
     private String written = "";
     private int quietTicks;
     private boolean finished;
+    private boolean clean;
 
     /** Makes a progress that gives each report to {@code lines}. */
     public Progress(Consumer<String> lines) {
@@ -113,9 +114,9 @@ public final class Progress {
         report.put("crossSlotCommands", count);
     }
 
-    /** Says that a failed backup is sure to have left nothing in the store. */
-    public synchronized void clean() {
-        report.put("clean", true);
+    /** Says whether this run of a backup is sure to leave nothing in the store if it ends now. Only a final report has that. */
+    public synchronized void clean(boolean sure) {
+        clean = sure;
     }
 
     /** Adds what to do on SIGTERM. It runs on another thread than the task, and all of it has 8 seconds. */
@@ -138,6 +139,9 @@ public final class Progress {
     /** Writes the final report, and returns it. Nothing is written after it. */
     public synchronized String finish(Outcome outcome) {
         report.put("state", outcome.word);
+        if (clean) {
+            report.put("clean", true);
+        }
         write();
         finished = true;
         return written;

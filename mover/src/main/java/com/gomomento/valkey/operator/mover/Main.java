@@ -1,0 +1,117 @@
+package com.gomomento.valkey.operator.mover;
+
+import com.gomomento.valkey.operator.mover.backup.Backup;
+import com.gomomento.valkey.operator.mover.backup.Deletion;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Progress.Outcome;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.task.Task;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Does the task in the file that its argument names. It ends with 0 if the task is completed, and else with 1. */
+public final class Main {
+    /** The kubelet waits 10 seconds. */
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(8);
+
+    private static final Duration LAST_WORD = Duration.ofMillis(200);
+
+    private static final String STOPPED = "the mover's pod was stopped before it had finished";
+
+    private final Progress progress = new Progress(new PrintStream(System.out, true, StandardCharsets.UTF_8)::println);
+    private volatile Optional<Path> resultFile = Optional.empty();
+    private final Thread main = Thread.currentThread();
+    private volatile boolean stopping;
+
+    private Main() {}
+
+    /** Takes the task's file. */
+    public static void main(String[] arguments) {
+        // The SDK logs through SLF4J, and the standard output is for reports.
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        new Main().run(arguments);
+    }
+
+    private void run(String[] arguments) {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+        Thread.setDefaultUncaughtExceptionHandler((_, e) -> fail(e));
+        Thread.ofPlatform().daemon().name("reports").start(this::report);
+        if (arguments.length != 1) {
+            throw new Refusal("the mover takes one argument, the file with its task");
+        }
+        Task task = Task.read(Path.of(arguments[0]));
+        resultFile = task.resultFile();
+        switch (task.action()) {
+            case BACKUP -> new Backup(task, progress).run();
+            case DELETE -> new Deletion(task).run();
+            case RESTORE -> throw new Refusal("this mover can't restore");
+            case IMPORT -> throw new Refusal("this mover can't import");
+        }
+        end(Outcome.COMPLETED, Optional.empty());
+    }
+
+    private void report() {
+        while (true) {
+            progress.tick();
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        }
+    }
+
+    private void fail(Throwable e) {
+        if (stopping) {
+            // What the task throws now is a result of stopping it, and the report comes when that is over.
+            return;
+        }
+        if (e instanceof Failure || e instanceof Refusal) {
+            Optional.ofNullable(e.getCause()).ifPresent(cause -> System.err.println("caused by " + cause));
+            end(e instanceof Refusal ? Outcome.REFUSED : Outcome.FAILED, Optional.ofNullable(e.getMessage()));
+        } else if (e instanceof OutOfMemoryError) {
+            end(
+                    Outcome.FAILED,
+                    Optional.of("the mover ran out of memory; a single value is probably too large for it"));
+        } else {
+            e.printStackTrace(System.err);
+            end(
+                    Outcome.FAILED,
+                    Optional.of("the mover has a bug (" + e.getClass().getName()
+                            + "); please report it with its pod's log"));
+        }
+    }
+
+    private void stop() {
+        stopping = true;
+        try {
+            Thread.ofPlatform().daemon().start(progress::stop).join(TIME_TO_STOP);
+            // A task that was all but done gets to say so.
+            main.join(LAST_WORD);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        end(Outcome.FAILED, Optional.of(STOPPED));
+    }
+
+    /** The first caller ends the process, so there is one final report. */
+    private synchronized void end(Outcome outcome, Optional<String> message) {
+        String report;
+        synchronized (progress) {
+            message.ifPresent(progress::message);
+            report = progress.finish(outcome);
+        }
+        try {
+            if (resultFile.isPresent()) {
+                Files.writeString(resultFile.get(), report);
+            }
+        } catch (IOException e) {
+            // The operator then reads the last line, which must stay the report.
+        }
+        Runtime.getRuntime().halt(outcome == Outcome.COMPLETED ? 0 : 1);
+    }
+}

@@ -1,0 +1,55 @@
+package com.gomomento.valkey.operator.mover.backup;
+
+import com.gomomento.valkey.operator.mover.task.Failure;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Lets another thread end the copying at once, whether that waits for a server or for the store. */
+final class Brake implements AutoCloseable {
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
+
+    private final Thread copying = Thread.currentThread();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private Optional<Server> source = Optional.empty();
+    private Optional<Failure> reason = Optional.empty();
+    private boolean released;
+
+    /** Names the connection to close, which ends the server's fork. */
+    synchronized void guard(Server server) {
+        source = Optional.of(server);
+        if (reason.isPresent()) {
+            throw reason.get();
+        }
+    }
+
+    synchronized void pull(Failure why) {
+        if (!released && reason.isEmpty()) {
+            reason = Optional.of(why);
+            source.ifPresent(Server::close);
+            copying.interrupt();
+        }
+    }
+
+    /** Returns why it was pulled. From now on pulling does nothing, so that finishing and cleaning are not cut short. */
+    synchronized Optional<Failure> release() {
+        released = true;
+        Thread.interrupted();
+        return reason;
+    }
+
+    void stopAndWait() {
+        pull(new Failure("the mover was stopped"));
+        try {
+            boolean _ = ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        ended.countDown();
+    }
+}

@@ -1,0 +1,36 @@
+package com.gomomento.valkey.operator.mover.backup;
+
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Task;
+import java.util.Set;
+
+/** Deletes what the mover has written for one backup, and nothing else. It may run any number of times. */
+public final class Deletion {
+    private final Task task;
+
+    /** Takes a task with a store and a backup. */
+    public Deletion(Task task) {
+        this.task = task;
+    }
+
+    /** Returns when nothing of the backup is left. */
+    public void run() {
+        try (Store store = Store.open(task.store())) {
+            Folder folder = new Folder(store, task);
+            folder.deleteManifest();
+            Set<String> runs = folder.runs();
+            runs.forEach(run -> folder.unmark(run, Folder.RUNNING));
+            // A run that was finishing may write its manifest at any time. It then looks for its files, and takes the
+            // manifest back.
+            folder.deleteManifest();
+            runs.forEach(folder::remove);
+            folder.deleteManifest();
+            if (!folder.runs().isEmpty()) {
+                throw new Failure(
+                        folder.location() + " still has files of the backup; another mover may be writing them");
+            }
+            folder.deleteIfEmpty();
+        }
+    }
+}

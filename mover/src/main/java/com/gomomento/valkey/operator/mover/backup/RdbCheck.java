@@ -1,0 +1,75 @@
+package com.gomomento.valkey.operator.mover.backup;
+
+import com.gomomento.valkey.operator.mover.rdb.Crc64;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** Checks an RDB file on its way by its beginning, its end and its own checksum. It needs to know no type of value. */
+final class RdbCheck {
+    private static final int HEAD = 9;
+
+    /** The opcode that ends the file, and the checksum. */
+    private static final int TAIL = 9;
+
+    private final String pod;
+    private final MessageDigest sha256;
+    private final byte[] head = new byte[HEAD];
+    private final byte[] tail = new byte[TAIL];
+    private long crc;
+    private long bytes;
+
+    RdbCheck(String pod) {
+        this.pod = pod;
+        try {
+            this.sha256 = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    void add(byte[] block, int count) {
+        if (bytes < HEAD) {
+            System.arraycopy(block, 0, head, (int) bytes, Math.min(count, HEAD - (int) bytes));
+        }
+        int fresh = Math.min(count, TAIL);
+        System.arraycopy(tail, fresh, tail, 0, TAIL - fresh);
+        System.arraycopy(block, count - fresh, tail, TAIL - fresh, fresh);
+        crc = Crc64.update(crc, block, 0, count);
+        sha256.update(block, 0, count);
+        bytes += count;
+    }
+
+    void end() {
+        // Over bytes and their own checksum, this CRC is 0. With "rdbchecksum no", a server writes 0 in place of the
+        // checksum.
+        boolean unchecked = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == 0;
+        if (bytes < HEAD + TAIL
+                || !header().matches("REDIS\\d{4}|VALKEY\\d{3}")
+                || tail[0] != (byte) 0xff
+                || (crc != 0 && !unchecked)) {
+            throw new Failure("the snapshot of pod " + pod + " arrived damaged; check its node and the network");
+        }
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    int version() {
+        return Integer.parseInt(header().substring(HEAD - 3));
+    }
+
+    /** It can be called once. */
+    String sha256() {
+        return HexFormat.of().formatHex(sha256.digest());
+    }
+
+    private String header() {
+        return new String(head, StandardCharsets.US_ASCII);
+    }
+}

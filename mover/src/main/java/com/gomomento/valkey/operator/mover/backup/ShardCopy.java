@@ -1,0 +1,162 @@
+package com.gomomento.valkey.operator.mover.backup;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.manifest.Manifest;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Snapshot;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/**
+ * Copies one shard's snapshot into the store. The snapshot has every write that the primary had at {@code takenAt}, and the primary
+ * owns the same slots before and after the fork.
+ */
+final class ShardCopy {
+    private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(30);
+    private static final int BLOCK = 512 * 1024;
+    private static final List<String> NOT_DATA = List.of(
+            "used_memory_startup",
+            "mem_clients_normal",
+            "mem_clients_slaves",
+            "mem_replication_backlog",
+            "mem_aof_buffer",
+            "mem_cluster_links");
+
+    private final Cluster cluster;
+    private final Cluster.Shard shard;
+    private final SlotSet slots;
+    private final Brake brake;
+    private final Progress progress;
+
+    ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brake, Progress progress) {
+        this.cluster = cluster;
+        this.shard = shard;
+        this.slots = slots;
+        this.brake = brake;
+        this.progress = progress;
+    }
+
+    Manifest.Shard into(Store store, String path, String file) {
+        try (Server primary = Server.open(cluster, shard.primary());
+                Server source = Server.open(cluster, shard.source());
+                Server stream = Server.open(cluster, shard.source())) {
+            brake.guard(stream);
+            Instant takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+            try {
+                Snapshot snapshot = fork(primary, source, stream);
+                Info info = source.info("default");
+                List<String> modules = source.modules();
+                long memory = memoryOfData(info);
+                RdbCheck check = new RdbCheck(shard.source().pod());
+                try (Store.Upload upload = store.upload(path, memory)) {
+                    copy(snapshot, source, stream, check, upload);
+                    check.end();
+                    upload.complete();
+                }
+                List<Manifest.Database> databases = info.keysByDatabase().entrySet().stream()
+                        .map(keys -> new Manifest.Database(keys.getKey(), keys.getValue()))
+                        .toList();
+                return new Manifest.Shard(
+                        shard.index(),
+                        slots,
+                        file,
+                        check.bytes(),
+                        check.sha256(),
+                        takenAt,
+                        info.text("valkey_version"),
+                        check.version(),
+                        databases,
+                        modules,
+                        memory);
+            } catch (IOException e) {
+                throw stream.lost(e);
+            }
+        }
+    }
+
+    private Snapshot fork(Server primary, Server source, Server stream) throws ProtocolException {
+        checkSlots(primary);
+        Info before = primary.info("replication");
+        String history = before.text("master_replid");
+        long offset = before.number("master_repl_offset");
+        boolean fromReplica = !shard.source().equals(shard.primary());
+        if (fromReplica) {
+            awaitOffset(source, history, offset);
+        }
+        ForkMemory.checkRoom(shard.source(), source.info("memory"));
+        Snapshot snapshot = stream.snapshot();
+        // A server may hand out a file that it had begun earlier. A primary begins a new history for its first replica.
+        if (snapshot.offset() < offset
+                || (fromReplica && !snapshot.replicationId().equals(history))) {
+            throw new Failure(
+                    "the snapshot of pod " + shard.source().pod() + " lacks writes that its primary had before");
+        }
+        checkSlots(primary);
+        return snapshot;
+    }
+
+    private void checkSlots(Server primary) {
+        if (!primary.slots().equals(slots)) {
+            throw new Failure("the slots of pod " + shard.primary().pod()
+                    + " changed during the backup; a backup needs slots that stay where they are");
+        }
+    }
+
+    /** Equal offsets prove nothing before the first copy has ended, or in another history. */
+    private void awaitOffset(Server replica, String history, long offset) throws ProtocolException {
+        long deadline = System.nanoTime() + TIME_TO_CATCH_UP.toNanos();
+        while (true) {
+            Info info = replica.info("replication");
+            if (!info.is("role", "slave")
+                    || !info.is("master_link_status", "up")
+                    || !info.is("master_sync_in_progress", "0")
+                    || !info.is("master_replid", history)) {
+                throw new Failure("pod " + shard.source().pod() + " is no replica in sync with pod "
+                        + shard.primary().pod());
+            }
+            if (info.number("slave_repl_offset") >= offset) {
+                return;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new Failure("pod " + shard.source().pod() + " is more than " + TIME_TO_CATCH_UP.toSeconds()
+                        + " s behind its primary; take backups when there are fewer writes");
+            }
+            try {
+                Thread.sleep(5);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new Failure("the mover was stopped", e);
+            }
+        }
+    }
+
+    private void copy(Snapshot snapshot, Server source, Server stream, RdbCheck check, Store.Upload upload)
+            throws IOException {
+        // The connection is closed first: closing an upload may wait for the store, and the fork must not.
+        try (stream;
+                MemoryWatch _ = new MemoryWatch(source, brake)) {
+            byte[] block = new byte[BLOCK];
+            for (int count; (count = snapshot.readNBytes(block, 0, BLOCK)) > 0; ) {
+                check.add(block, count);
+                upload.write(block, 0, count);
+                progress.add(0, count);
+            }
+        }
+    }
+
+    private static long memoryOfData(Info info) throws ProtocolException {
+        long bytes = info.number("used_memory");
+        for (String field : NOT_DATA) {
+            bytes -= info.number(field, 0);
+        }
+        return Math.max(0, bytes);
+    }
+}

@@ -1,0 +1,201 @@
+package com.gomomento.valkey.operator.mover.store;
+
+import com.gomomento.valkey.operator.mover.task.StoreSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Objects in a bucket of S3, or of a store that is compatible with it. */
+final class S3Store implements Store {
+    private final StoreSpec.S3 spec;
+    private final S3Client client;
+
+    S3Store(StoreSpec.S3 spec) {
+        this.spec = spec;
+        this.client = S3Clients.of(spec);
+    }
+
+    S3Client client() {
+        return client;
+    }
+
+    String bucket() {
+        return spec.bucket();
+    }
+
+    String key(String path) {
+        return Limits.below(spec.prefix().isEmpty() ? path : spec.prefix() + "/" + path);
+    }
+
+    @Override
+    public String location(String path) {
+        return "s3://" + bucket() + "/" + key(path);
+    }
+
+    @Override
+    public OptionalLong size(String path) {
+        return call("read", path, () -> {
+            try {
+                return OptionalLong.of(
+                        client.headObject(head -> head.bucket(bucket()).key(key(path)))
+                                .contentLength());
+            } catch (S3Exception e) {
+                // The answer to HEAD has no body, so a missing bucket looks like a missing key.
+                Optional<S3Download> download = S3Download.open(this, path);
+                download.ifPresent(S3Download::close);
+                return download.map(found -> OptionalLong.of(found.size())).orElse(OptionalLong.empty());
+            }
+        });
+    }
+
+    @Override
+    public InputStream read(String path) {
+        return call("read", path, () -> S3Download.open(this, path)).orElseThrow(() -> Limits.missing(location(path)));
+    }
+
+    @Override
+    public Optional<byte[]> readSmall(String path) {
+        return call("read", path, () -> S3Download.open(this, path)).map(download -> {
+            try (download) {
+                return Limits.readSmall(download, location(path));
+            } catch (IOException e) {
+                throw failure("read", path, e);
+            }
+        });
+    }
+
+    @Override
+    public Upload upload(String path, long expectedBytes) {
+        return new S3Upload(this, path, expectedBytes);
+    }
+
+    @Override
+    public boolean create(String path, byte[] content, String draft) {
+        PutObjectRequest put = PutObjectRequest.builder()
+                .bucket(bucket())
+                .key(key(path))
+                .contentType("application/json")
+                .build();
+        return call("written", path, () -> {
+            try {
+                client.putObject(put.toBuilder().ifNoneMatch("*").build(), RequestBody.fromBytes(content));
+                return true;
+            } catch (S3Exception e) {
+                boolean knowsNoCondition =
+                        e.statusCode() == 501 || S3Errors.code(e).equals("NotImplemented");
+                if (e.statusCode() != 412 && !knowsNoCondition) {
+                    throw e;
+                }
+                // The SDK repeats a request whose answer was lost, so the file may be this one.
+                Optional<byte[]> there = readSmall(path);
+                if (there.isEmpty() && knowsNoCondition) {
+                    client.putObject(put, RequestBody.fromBytes(content));
+                    return true;
+                }
+                return Arrays.equals(there.orElseThrow(() -> e), content);
+            }
+        });
+    }
+
+    @Override
+    public List<String> list(String folder, String start) {
+        String base = key(folder) + "/";
+        return call(
+                "listed",
+                folder,
+                () ->
+                        client
+                                .listObjectsV2Paginator(
+                                        list -> list.bucket(bucket()).prefix(base + start))
+                                .contents()
+                                .stream()
+                                .filter(object -> isIn(object.key(), base, start))
+                                .map(object -> object.key().substring(base.length()))
+                                .toList());
+    }
+
+    @Override
+    public List<Unfinished> unfinished(String folder, String start) {
+        String base = key(folder) + "/";
+        return call(
+                "searched for unfinished uploads",
+                folder,
+                () ->
+                        client
+                                .listMultipartUploadsPaginator(
+                                        list -> list.bucket(bucket()).prefix(base + start))
+                                .uploads()
+                                .stream()
+                                .filter(upload -> isIn(upload.key(), base, start))
+                                .map(upload -> {
+                                    String name = upload.key().substring(base.length());
+                                    return new Unfinished(name, () -> abort(folder + "/" + name, upload.uploadId()));
+                                })
+                                .toList());
+    }
+
+    private static boolean isIn(String key, String base, String start) {
+        return key.startsWith(base + start) && key.indexOf('/', base.length()) < 0;
+    }
+
+    void abort(String path, String uploadId) {
+        unlessGone(
+                "aborted",
+                path,
+                () -> client.abortMultipartUpload(
+                        abort -> abort.bucket(bucket()).key(key(path)).uploadId(uploadId)));
+    }
+
+    @Override
+    public void delete(String path) {
+        unlessGone(
+                "deleted",
+                path,
+                () -> client.deleteObject(delete -> delete.bucket(bucket()).key(key(path))));
+    }
+
+    private void unlessGone(String verb, String path, Runnable request) {
+        call(verb, path, () -> {
+            try {
+                request.run();
+            } catch (S3Exception e) {
+                if (!List.of("NoSuchKey", "NoSuchUpload").contains(S3Errors.code(e))) {
+                    throw e;
+                }
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public void deleteIfEmpty(String folder) {
+        // S3 has no folders.
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    <T> T call(String verb, String path, Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (SdkException | UncheckedIOException e) {
+            throw failure(verb, path, e);
+        }
+    }
+
+    StoreFailure failure(String verb, String path, Exception e) {
+        return S3Errors.failure(spec, location(path) + " can't be " + verb, e);
+    }
+}

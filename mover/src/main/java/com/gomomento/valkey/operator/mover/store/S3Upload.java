@@ -1,0 +1,196 @@
+package com.gomomento.valkey.operator.mover.store;
+
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+
+/** Sends parts while the next one fills. A part stays in memory until the store has it, so that the SDK can send it again. */
+final class S3Upload implements Store.Upload {
+    static final int MOST_PARTS = 10_000;
+    private static final int SMALLEST_PART = 8 * Limits.MIB;
+    private static final int LARGEST_PART = 256 * Limits.MIB;
+
+    /** For the parts on their way. One part is always allowed. */
+    private static final int MEMORY = 32 * Limits.MIB;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Sending(byte[] buffer, Future<CompletedPart> answer) {}
+
+    private final S3Store store;
+    private final String path;
+    private final long expectedBytes;
+    private final ExecutorService threads = Executors.newCachedThreadPool(WatchedStore.THREADS);
+    private final Deque<Sending> sending = new ArrayDeque<>();
+    private final List<CompletedPart> sent = new ArrayList<>();
+    private String uploadId = "";
+    private byte[] buffer = new byte[0];
+    private int filled;
+    private int parts;
+    private boolean completed;
+    private volatile boolean closed;
+
+    S3Upload(S3Store store, String path, long expectedBytes) {
+        this.store = store;
+        this.path = path;
+        this.expectedBytes = expectedBytes;
+    }
+
+    /** Some stores demand parts of one size, so they grow only when a file gets much larger than expected. Numbers begin at 1. */
+    static int partSize(int number, long expectedBytes) {
+        long even = Math.max(SMALLEST_PART, Math.ceilDiv(expectedBytes / 2500, Limits.MIB) * Limits.MIB);
+        int doublings = number <= MOST_PARTS / 2 ? 0 : Math.ceilDiv(number - MOST_PARTS / 2, 200);
+        return (int) Math.min(LARGEST_PART, Math.min(even, LARGEST_PART) << doublings);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+        for (int done = 0; done < length; ) {
+            if (filled == buffer.length) {
+                nextPart();
+            }
+            int count = Math.min(length - done, buffer.length - filled);
+            System.arraycopy(bytes, offset + done, buffer, filled, count);
+            filled += count;
+            done += count;
+        }
+    }
+
+    private void nextPart() {
+        if (filled > 0) {
+            send();
+        }
+        if (parts == MOST_PARTS) {
+            throw new Refusal(store.location(path)
+                    + " gets larger than 1 TiB, which an upload can't hold; use more shards, or a volume");
+        }
+        int size = partSize(parts + 1, expectedBytes);
+        buffer = new byte[0];
+        while (sending.size() > Math.max(1, MEMORY / size)) {
+            buffer = awaitOldest();
+        }
+        if (buffer.length != size) {
+            buffer = new byte[size];
+        }
+    }
+
+    private void send() {
+        if (uploadId.isEmpty()) {
+            uploadId = store.call(
+                    "written",
+                    path,
+                    () -> store.client()
+                            .createMultipartUpload(
+                                    create -> create.bucket(store.bucket()).key(store.key(path)))
+                            .uploadId());
+        }
+        int number = ++parts;
+        String id = uploadId;
+        RequestBody body = body();
+        sending.add(new Sending(
+                buffer,
+                threads.submit(() -> store.call(
+                        "written",
+                        path,
+                        () -> CompletedPart.builder()
+                                .partNumber(number)
+                                .eTag(store.client()
+                                        .uploadPart(
+                                                part -> part.bucket(store.bucket())
+                                                        .key(store.key(path))
+                                                        .uploadId(id)
+                                                        .partNumber(number),
+                                                body)
+                                        .eTag())
+                                .build()))));
+        filled = 0;
+    }
+
+    /** Not the SDK's body of bytes, which copies them. */
+    private RequestBody body() {
+        byte[] bytes = buffer;
+        int length = filled;
+        return RequestBody.fromContentProvider(
+                () -> untilClosed(new ByteArrayInputStream(bytes, 0, length)), length, "application/octet-stream");
+    }
+
+    private InputStream untilClosed(InputStream in) {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                return in.read();
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                if (closed) {
+                    throw new IOException("the upload was given up");
+                }
+                return in.read(into, offset, length);
+            }
+        };
+    }
+
+    private byte[] awaitOldest() {
+        Sending oldest = sending.remove();
+        try {
+            sent.add(WatchedStore.result(store.location(path), oldest.answer(), Limits.STALL));
+        } catch (InterruptedException e) {
+            throw WatchedStore.interrupted(e);
+        }
+        return oldest.buffer();
+    }
+
+    @Override
+    public void complete() {
+        if (parts == 0) {
+            store.call(
+                    "written",
+                    path,
+                    () -> store.client()
+                            .putObject(put -> put.bucket(store.bucket()).key(store.key(path)), body()));
+            return;
+        }
+        send();
+        while (!sending.isEmpty()) {
+            awaitOldest();
+        }
+        store.call(
+                "written",
+                path,
+                () -> store.client()
+                        .completeMultipartUpload(complete -> complete.bucket(store.bucket())
+                                .key(store.key(path))
+                                .uploadId(uploadId)
+                                .multipartUpload(upload -> upload.parts(sent))));
+        completed = true;
+    }
+
+    /** Waits for the parts on their way, because one that arrives after the abort would stay. */
+    @Override
+    public void close() {
+        closed = true;
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(Limits.STALL.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw store.failure("written", path, new IOException("a part is still on its way"));
+            }
+        } catch (InterruptedException e) {
+            throw WatchedStore.interrupted(e);
+        }
+        // Some stores list an upload only by its whole key, so the search for unfinished ones would miss it.
+        if (!completed && !uploadId.isEmpty()) {
+            store.abort(path, uploadId);
+        }
+    }
+}

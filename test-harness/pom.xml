@@ -24,6 +24,11 @@
       <artifactId>valkey-operator-simulator</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.gomomento.valkey.operator</groupId>
+      <artifactId>valkey-operator-mover</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit6</artifactId>
       <scope>test</scope>
@@ -69,6 +74,7 @@
                 <configuration>
                   <includes>
                     <include>**/valkey/*IT.java</include>
+                    <include>**/mover/*IT.java</include>
                     <include>**/conformance/ConformanceIT.java</include>
                   </includes>
                 </configuration>
@@ -93,6 +99,7 @@
                 <configuration>
                   <excludes>
                     <exclude>**/valkey/*IT.java</exclude>
+                    <exclude>**/mover/*IT.java</exclude>
                     <exclude>**/crd/*IT.java</exclude>
                     <exclude>**/kubernetes/*IT.java</exclude>
                     <exclude>**/conformance/*IT.java</exclude>

@@ -87,6 +87,23 @@ class BoundaryTest {
             .resideInAnyPackage(
                     BASE + "core..", BASE + "valkey..", BASE + "kubernetes..", BASE + "app..", "io.fabric8..");
 
+    @ArchTest
+    static final ArchRule OPERATOR_KNOWS_NEITHER_THE_MOVER_NOR_S3 = noClasses()
+            .that()
+            .resideOutsideOfPackage(BASE + "mover..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BASE + "mover..", "software.amazon..");
+
+    /** Its class path has the adapter's jar for the package tls, but not GLIDE. */
+    @ArchTest
+    static final ArchRule MOVER_KNOWS_NO_KUBERNETES_AND_NO_GLIDE = noClasses()
+            .that()
+            .resideInAPackage(BASE + "mover..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BASE + "valkey", BASE + "kubernetes..", BASE + "app..", "io.fabric8..", "glide..");
+
     /** From the ground up. Each room of the planner may use what stands before it; {@code ""} is the planner's API. */
     private static final List<String> FLOORS = List.of("note", "", "member", "server", "situation", "rule");
 
@@ -141,7 +158,8 @@ class BoundaryTest {
         BiPredicate<JavaClass, JavaClass> allowed = (user, used) -> {
             String to = room.apply(used);
             if (!inside.test(user)) {
-                return to.isEmpty() || to.equals("resource");
+                boolean mover = user.getPackageName().startsWith(BASE + "mover.");
+                return to.isEmpty() || to.equals("resource") || (mover && to.equals("tls"));
             }
             String from = room.apply(user);
             int floor = top.contains(from) ? floors.size() : floors.indexOf(from);

@@ -1,7 +1,7 @@
 #!/bin/bash
-# operator.sh ARCHITECTURE FOLDER [--sbom]: compiles the operator, and makes the layers FOLDER/libraries, which seldom
+# operator.sh ARCHITECTURE FOLDER [--sbom]: compiles the operator and the mover, and makes the layers FOLDER/libraries, which seldom
 # changes, and FOLDER/operator. It needs Maven and JDK 25, and writes nothing into the checkout.
-# With --sbom, it also describes the libraries in FOLDER/libraries.cdx.json.
+# With --sbom, it also describes the libraries in FOLDER/libraries.cdx.json and FOLDER/mover.cdx.json.
 # shellcheck source=deploy/image/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 
@@ -13,8 +13,11 @@ case ${3:-} in
     *) fail "there is no option '$3'; allowed is --sbom" ;;
 esac
 
-ship_maven -pl operator-app -am "-Dglide.classifier=$glide" -Dmaven.test.skip=true "${goals[@]}"
-[ -z "${3:-}" ] || cp "$WORK/maven/operator-app/bom.json" "$TARGET/libraries.cdx.json"
+ship_maven -pl operator-app,mover -am "-Dglide.classifier=$glide" -Dmaven.test.skip=true "${goals[@]}"
+if [ "${3:-}" ]; then
+    cp "$WORK/maven/operator-app/bom.json" "$TARGET/libraries.cdx.json"
+    cp "$WORK/maven/valkey-operator-mover/bom.json" "$TARGET/mover.cdx.json"
+fi
 
 mkdir -p "$WORK"/{libraries,operator}/$OPERATOR_HOME/lib
 for jar in "$WORK"/maven/operator-app/{operator-app-*,lib/*}.jar; do
@@ -31,6 +34,25 @@ install -m 644 "$RECIPE/jvm.args" "$CHECKOUT/LICENSE" "$home"
     echo com.gomomento.valkey.operator.app.Main
 } >"$home/main.args"
 echo "-XX:AOTCache=/$OPERATOR_HOME/operator.aot" | cat "$home/jvm.args" - "$home/main.args" >"$home/java.args"
+
+# The mover's own jars have their own folder. It shares the others with the operator.
+mkdir -p "$WORK"/{libraries,operator}/$OPERATOR_HOME/mover
+mover_path=()
+for jar in "$WORK"/maven/valkey-operator-mover/{valkey-operator-mover-*,lib/*}.jar; do
+    layer=libraries folder=lib
+    [[ ${jar##*/} != valkey-operator-* ]] || layer=operator
+    if [ ! -e "$WORK/$layer/$OPERATOR_HOME/lib/${jar##*/}" ]; then
+        folder=mover
+        install -m 644 "$jar" "$WORK/$layer/$OPERATOR_HOME/mover/"
+    fi
+    mover_path+=("/$OPERATOR_HOME/$folder/${jar##*/}")
+done
+{
+    cat "$RECIPE/mover.args"
+    echo "-cp"
+    printf '%s\n' "${mover_path[@]}" | LC_ALL=C sort | paste -sd:
+    echo com.gomomento.valkey.operator.mover.Main
+} >"$home/mover.args"
 set_times "$WORK"/{libraries,operator}
 rm -rf "${TARGET:?}"/{libraries,operator}
 mv "$WORK"/{libraries,operator} "$TARGET"

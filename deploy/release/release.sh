@@ -15,7 +15,7 @@ release_image() {
     echo "Image for $1: training run$([ ! -e "$layers/qemu" ] || echo " under qemu, which takes minutes")"
     "$RECIPE/train.sh" "$1" "$layers"
     "$RECIPE/pack.sh" "$1" "$layers" "$IMAGE"
-    "$CHECKOUT/deploy/release/sbom.py" "$layers" "$layers/libraries.cdx.json" "$IMAGE" >"$DIST/$2"
+    "$CHECKOUT/deploy/release/sbom.py" "$layers" "$layers"/{libraries,mover}.cdx.json "$IMAGE" >"$DIST/$2"
     mv "$layers/image.tar" "$DIST/image-$1.tar"
     rm -rf "$layers"
 }

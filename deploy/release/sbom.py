@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Prints the CycloneDX SBOM of the operator's image: the Java libraries, the Java runtime and Debian's packages.
 
-Usage: sbom.py LAYERS MAVEN_SBOM NAME. LAYERS is the folder that deploy/image has filled, and NAME is the image's name.
+Usage: sbom.py LAYERS OPERATOR_SBOM MOVER_SBOM NAME. LAYERS is the folder that deploy/image has filled, the SBOMs are Maven's,
+and NAME is the image's name.
 """
 
 import email
@@ -57,19 +58,27 @@ def check_jars(layers: pathlib.Path, libraries: list[Component]) -> None:
             sys.exit(f"sbom.py: the image holds {jar.name}, but Maven's SBOM has no library with its checksum")
 
 
-def main(layers: pathlib.Path, maven_sbom: pathlib.Path, name: str) -> None:
-    sbom = json.loads(maven_sbom.read_text())
+def add_program(sbom: Component, other: Component) -> None:
+    """Libraries that both programs use are listed once, with the dependencies that the first program has for them."""
+    for part, key in ("components", "bom-ref"), ("dependencies", "ref"):
+        known = {entry[key] for entry in sbom[part]}
+        sbom[part] += [entry for entry in other[part] if entry[key] not in known]
+
+
+def main(layers: pathlib.Path, operator_sbom: pathlib.Path, mover_sbom: pathlib.Path, name: str) -> None:
+    sbom, movers = json.loads(operator_sbom.read_text()), json.loads(mover_sbom.read_text())
+    add_program(sbom, movers)
     check_jars(layers, sbom["components"])
     release = settings(layers / "base/usr/lib/os-release")["VERSION_ID"]
     debian = {"type": "operating-system", "bom-ref": "debian", "name": "debian", "version": release}
     packages = debian_packages(layers / "base", release)
     java = java_runtime(layers / "runtime/opt/java")
-    operator = sbom["metadata"]["component"]
+    operator, mover = sbom["metadata"]["component"], movers["metadata"]["component"]
     repository, _, tag = name.rpartition(":")
     sbom["metadata"]["component"] = {"type": "container", "bom-ref": name, "name": repository, "version": tag}
-    sbom["components"] += [operator, java, debian, *packages]
+    sbom["components"] += [operator, mover, java, debian, *packages]
     sbom["dependencies"] += [
-        {"ref": name, "dependsOn": [part["bom-ref"] for part in (operator, java, debian)]},
+        {"ref": name, "dependsOn": [part["bom-ref"] for part in (operator, mover, java, debian)]},
         {"ref": "debian", "dependsOn": [package["bom-ref"] for package in packages]},
     ]
     # Maven gives the SBOMs of both architectures one serial number.
@@ -78,6 +87,6 @@ def main(layers: pathlib.Path, maven_sbom: pathlib.Path, name: str) -> None:
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
+    if len(sys.argv) != 5:
         sys.exit(__doc__)
-    main(pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2]), sys.argv[3])
+    main(pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2]), pathlib.Path(sys.argv[3]), sys.argv[4])

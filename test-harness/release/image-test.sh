@@ -54,7 +54,7 @@ starts() {
 # description ARCHIVE ROOT: the names of Debian's files have versions, which may change between two builds.
 description() {
     config_of "$1" | jq -S '{architecture, os} + (.config | {User, Entrypoint, Env: (.Env | sort)})'
-    (cd "$2" && find . -mindepth 1 -printf '%p %y %m %U\n' | sed -E 's/\.so[.0-9]*/.so/' | sort && cat opt/valkey-operator/java.args)
+    (cd "$2" && find . -mindepth 1 -printf '%p %y %m %U\n' | sed -E 's/\.so[.0-9]*/.so/' | sort && cat opt/valkey-operator/{java,mover}.args)
 }
 
 is_like() {
@@ -67,8 +67,8 @@ is_listed_in() {
     diff <(packages "\${Package} \${Version}" | sort) \
         <(jq -r '.components[] | select(.purl // "" | startswith("pkg:deb/")) | "\(.name) \(.version)"' "$1" | sort) || return 1
     grep -F "JAVA_VERSION=$(jq '.components[] | select(.name == "openjdk") | .version' "$1")" "$root/opt/java/release" || return 1
-    for jar in "$root"/opt/valkey-operator/lib/*.jar; do
-        [[ ${jar##*/} = operator-app-* ]] || grep -F "$(sha256sum <"$jar" | cut -c1-64)" "$1" || { echo "no $jar" && return 1; }
+    for jar in "$root"/opt/valkey-operator/{lib,mover}/*.jar; do
+        [[ ${jar##*/} = @(operator-app|valkey-operator-mover)-* ]] || grep -F "$(sha256sum <"$jar" | cut -c1-64)" "$1" || { echo "no $jar" && return 1; }
     done
 }
 

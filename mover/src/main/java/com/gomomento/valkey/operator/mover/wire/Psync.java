@@ -51,7 +51,8 @@ public final class Psync {
     private static void introduce(Connection connection) throws IOException {
         Optional<String> version = Info.read(connection, "server").find("valkey_version");
         connection.call("REPLCONF", "capa", "eof", "capa", "psync2");
-        // Valkey 9 gives a replica without a version the old format, and fails on a value that this can't hold. 7.2 has no such option.
+        // Valkey 9 gives a replica without a version the old format, and fails on a value that this can't hold. 7.2 has
+        // no such option.
         if (version.isPresent() && !version.get().startsWith("7.")) {
             connection.call("REPLCONF", "version", version.get());
         }

@@ -8,9 +8,6 @@ import java.util.List;
 
 /** What a server answers. Asking a reply for a form that it doesn't have throws, and an error throws {@link ServerError}. */
 public sealed interface Reply {
-    /** The most frequent reply. */
-    Status OK = new Status("OK");
-
     /** A simple string. */
     record Status(String line) implements Reply {}
 

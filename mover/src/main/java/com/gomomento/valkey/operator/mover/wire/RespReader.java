@@ -14,6 +14,7 @@ import java.util.List;
 public final class RespReader {
     private static final int LONGEST_LINE = 64 * 1024;
     private static final int DEEPEST = 32;
+    private static final Reply OK = new Reply.Status("OK");
     private static final int LARGEST = Integer.MAX_VALUE - 16;
 
     private final InputStream in;
@@ -60,7 +61,7 @@ public final class RespReader {
     private Reply status() throws IOException {
         if (buffered() >= 4 && buffer[next] == 'O' && buffer[next + 1] == 'K' && buffer[next + 2] == '\r') {
             next += 4;
-            return Reply.OK;
+            return OK;
         }
         return new Reply.Status(line());
     }

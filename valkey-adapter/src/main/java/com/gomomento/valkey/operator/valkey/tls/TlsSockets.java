@@ -39,6 +39,15 @@ public final class TlsSockets {
         }
     }
 
+    /** Returns what shows a certificate to servers of others. Both texts are PEM. */
+    public static KeyManager identity(String certificate, String key) throws CertificateException {
+        List<X509Certificate> chain = Pem.certificates(certificate);
+        if (chain.isEmpty() || Pem.key(key, chain.getFirst().getPublicKey()).isEmpty()) {
+            throw new CertificateException("these are no certificate and its unencrypted key");
+        }
+        return new OwnCertificate(new TlsFiles(certificate, key, ""));
+    }
+
     private record Verifier(Trust trust) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] shown, String authType) throws CertificateException {

@@ -1,0 +1,239 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import com.gomomento.valkey.operator.mover.sink.Primary;
+import com.gomomento.valkey.operator.mover.sink.Servers;
+import com.gomomento.valkey.operator.mover.sink.Target;
+import com.gomomento.valkey.operator.mover.task.Cluster;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Connection;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All servers of the operator's cluster, for what is not data: emptying them, {@code import-mode}, and the checks. It never connects
+ * again, so a mover whose connections a newer one has ended can't disturb that one.
+ */
+final class Destination implements AutoCloseable {
+    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+    private static final String IMPORT_MODE = "import-mode";
+
+    /** {@code primary} is the index of its primary in the list of servers, which is its own for a primary. */
+    private record Server(Cluster.Node node, Connection connection, int primary, boolean isPrimary) {
+        Reply call(String... words) {
+            return read(() -> connection.call(words));
+        }
+
+        Info info(String section) {
+            return read(() -> Info.read(connection, section));
+        }
+
+        long number(String section, String field) {
+            return read(() -> info(section).number(field));
+        }
+
+        <T> T read(Question<T> question) {
+            try {
+                return question.ask();
+            } catch (IOException e) {
+                throw new Failure("the mover lost pod " + node.pod() + " (" + e.getMessage() + ")", e);
+            }
+        }
+    }
+
+    private interface Question<T> {
+        T ask() throws IOException;
+    }
+
+    private final Cluster cluster;
+    private final List<Server> servers;
+    private final List<Server> primaries;
+    private final List<Server> withImportMode;
+    private final Target target;
+    private Optional<Long> expiredBefore = Optional.empty();
+    private boolean mayBeInImportMode = true;
+
+    private Destination(Cluster cluster, List<Server> servers) {
+        this.cluster = cluster;
+        this.servers = servers;
+        this.primaries = servers.stream().filter(Server::isPrimary).toList();
+        this.withImportMode = servers.stream()
+                .filter(server -> !server.read(
+                                () -> server.call("CONFIG", "GET", IMPORT_MODE).items())
+                        .isEmpty())
+                .toList();
+        this.target = Target.open(cluster);
+    }
+
+    /** Logs in everywhere, and ends the connections of earlier movers. */
+    static Destination open(Cluster cluster) {
+        List<Server> servers = new ArrayList<>();
+        try {
+            for (Cluster.Shard shard : cluster.shards()) {
+                int primary = servers.size();
+                servers.add(new Server(shard.primary(), Servers.logIn(cluster, shard.primary()), primary, true));
+                shard.replicas()
+                        .forEach(node -> servers.add(new Server(node, Servers.logIn(cluster, node), primary, false)));
+            }
+            servers.forEach(server -> server.call("CLIENT", "KILL", "USER", cluster.username(), "SKIPME", "yes"));
+            return new Destination(cluster, servers);
+        } catch (RuntimeException e) {
+            servers.forEach(server -> server.connection().close());
+            throw e;
+        }
+    }
+
+    /** Refuses a source whose INFO shows that it can't fit. */
+    void admit(List<Info> source) {
+        long dataBytes = 0;
+        for (Info info : source) {
+            for (int database : Keyspace.of(info).keys().keySet()) {
+                target.primaries().forEach(primary -> primary.requireDatabase(database));
+            }
+            // This leaves out the tables of keys, which differ most between versions.
+            dataBytes += info.find("used_memory_dataset")
+                    .filter(text -> text.matches("\\d{1,18}"))
+                    .map(Long::parseLong)
+                    .orElse(0L);
+        }
+        double room =
+                target.primaries().stream().mapToDouble(Primary::roomBytes).sum();
+        if (dataBytes > room) {
+            throw new Refusal("the source holds " + (dataBytes >> 20) + " MiB, and the cluster has room for "
+                    + ((long) room >> 20) + " MiB; raise spec.resources.memory of the ValkeyConfig"
+                    + (isCluster() ? ", or add shards" : ""));
+        }
+    }
+
+    /** Refuses to follow keys with a TTL on servers that would let them expire before a late prolongation arrives. */
+    void admitTtls(long keysWithTtl) {
+        if (keysWithTtl > 0 && !hasImportMode()) {
+            throw new Refusal("the source has keys with a TTL, and Valkey 8.0 may lose those while it follows;"
+                    + " use Valkey 8.1 or newer, or set spec.bootstrap.import.method to Scan");
+        }
+    }
+
+    boolean isCluster() {
+        return cluster.mode() == Cluster.Mode.CLUSTER;
+    }
+
+    private boolean hasImportMode() {
+        return withImportMode.containsAll(primaries);
+    }
+
+    synchronized CommandTable commands() {
+        Server server = primaries.getFirst();
+        return server.read(() -> CommandTable.of(server.call("COMMAND")));
+    }
+
+    /** Removes what an earlier try has left. */
+    synchronized void empty() {
+        leaveImportMode();
+        target.sendToAll(0, Command.of("FLUSHALL", "SYNC").words());
+        target.sendToAll(0, Command.of("FUNCTION", "FLUSH", "SYNC").words());
+        target.await();
+    }
+
+    /** From now on keys expire only when the source says so, and a full server refuses writes where it would evict. */
+    synchronized void enterImportMode() {
+        if (hasImportMode()) {
+            mayBeInImportMode = true;
+            primaries.forEach(server -> server.call("CONFIG", "SET", IMPORT_MODE, "yes"));
+        }
+        expiredBefore = Optional.of(expired());
+    }
+
+    /** Replicas are included, since one may have been a primary when an earlier mover was killed. */
+    synchronized void leaveImportMode() {
+        expiredBefore = Optional.empty();
+        withImportMode.forEach(server -> server.call("CONFIG", "SET", IMPORT_MODE, "no"));
+        mayBeInImportMode = false;
+    }
+
+    /** Returns new connections to the primaries, which see keys whose TTL has passed in import mode. */
+    Target connect() {
+        Target writer = Target.open(cluster);
+        if (hasImportMode() && isFollowing()) {
+            writer.sendToAll(0, Command.of("CLIENT", "IMPORT-SOURCE", "ON").words());
+        }
+        return writer;
+    }
+
+    private synchronized boolean isFollowing() {
+        return expiredBefore.isPresent();
+    }
+
+    /** Fails unless all servers are there, in their roles and with their slots, and have dropped no key on their own. */
+    synchronized void check() {
+        target.verify();
+        servers.stream().filter(server -> !server.isPrimary()).forEach(server -> server.call("PING"));
+        if (expiredBefore.isEmpty()) {
+            return;
+        }
+        long expired = expired() - expiredBefore.get();
+        if (!hasImportMode()) {
+            admitTtls(expired + keyspace().withTtl());
+        }
+        if (expired != 0) {
+            throw new Failure("keys have expired in the cluster that the source may have prolonged;"
+                    + " import-mode must stay on until the cut-over");
+        }
+    }
+
+    private long expired() {
+        return primaries.stream()
+                .mapToLong(server -> server.read(() -> {
+                    Info stats = server.info("stats");
+                    return stats.number("expired_keys") + stats.number("expired_fields", 0);
+                }))
+                .sum();
+    }
+
+    synchronized Keyspace keyspace() {
+        return Keyspace.sum(
+                primaries.stream().map(server -> server.info("keyspace")).toList());
+    }
+
+    /** Returns true as soon as each replica has what its primary has now, or false at the deadline. */
+    synchronized boolean awaitReplicas(Deadline deadline) {
+        for (Server replica : servers) {
+            if (replica.isPrimary()) {
+                continue;
+            }
+            long goal = servers.get(replica.primary()).number("replication", "master_repl_offset");
+            while (!hasReached(replica, goal)) {
+                if (deadline.hasPassed()) {
+                    return false;
+                }
+                Workers.sleep(Duration.ofMillis(1));
+            }
+        }
+        return true;
+    }
+
+    private static boolean hasReached(Server replica, long offset) {
+        Info info = replica.info("replication");
+        return info.is("master_link_status", "up") && replica.read(() -> info.number("slave_repl_offset")) >= offset;
+    }
+
+    /** Leaves import mode where that is still possible, in case there will be no other try. */
+    @Override
+    public synchronized void close() {
+        for (Server server : mayBeInImportMode ? withImportMode : List.<Server>of()) {
+            try {
+                server.connection().timeout(LAST_WORDS);
+                server.connection().ask("CONFIG", "SET", IMPORT_MODE, "no");
+            } catch (IOException e) {
+                // The next mover does it.
+            }
+        }
+        mayBeInImportMode = false;
+        servers.forEach(server -> server.connection().close());
+        target.close();
+    }
+}

@@ -1,0 +1,213 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.ServerError;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** The method Follow: watches the followers, reports the lag, and cuts over. */
+final class Following {
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+    /** The lag is small if the target and its replicas catch up with a moment of the source in this time. */
+    private static final Duration REHEARSAL = Duration.ofMillis(200);
+
+    private static final Duration DRAIN = Duration.ofSeconds(2);
+    private static final Duration REPLICAS = Duration.ofMillis(250);
+    private static final Duration BETWEEN_PAUSES = Duration.ofSeconds(10);
+    private static final int MOST_PAUSES = 3;
+
+    private final Run run;
+    private final Workers workers = new Workers();
+    private final Warnings warnings = new Warnings();
+    private final List<Follower> followers = new ArrayList<>();
+    private Deadline nextTry = Deadline.in(Duration.ZERO);
+    private String obstacle = "";
+    private int pauses;
+
+    Following(Run run) {
+        this.run = run;
+    }
+
+    /** Returns after the cut-over. It throws {@link Link.Forbidden} before it has changed the target. */
+    void run(List<Info> source) {
+        List<Link> links = openLinks();
+        try {
+            run.destination().admitTtls(Keyspace.sum(source).withTtl());
+            run.destination().empty();
+            run.destination().enterImportMode();
+            CommandTable table = run.destination().commands();
+            run.progress().phase(Progress.Phase.COPYING);
+            for (int i = 0; i < links.size(); i++) {
+                Follower follower = new Follower(run.shards().get(i), links.get(i), run.progress(), warnings);
+                followers.add(follower);
+                links.get(i).start(workers);
+                workers.start("follow " + follower.shard(), () -> follower.run(run.destination(), table));
+            }
+            watchUntil(() -> followers.stream().allMatch(Follower::hasCopied));
+            look();
+            run.progress().phase(Progress.Phase.FOLLOWING);
+            watchUntil(this::cutsOver);
+        } finally {
+            links.forEach(Link::close);
+        }
+    }
+
+    /** All at once, because a source waits some seconds for other replicas before it forks. */
+    private List<Link> openLinks() {
+        Map<SourceShard, Link> links = new ConcurrentHashMap<>();
+        Workers opening = new Workers();
+        run.shards().forEach(shard -> opening.start("connect " + shard, () -> links.put(shard, Link.open(shard))));
+        while (opening.areRunning()) {
+            Workers.sleep(Run.TICK);
+        }
+        try {
+            opening.check();
+        } catch (RuntimeException e) {
+            links.values().forEach(Link::close);
+            throw e;
+        }
+        return run.shards().stream().map(links::get).toList();
+    }
+
+    private void watchUntil(BooleanSupplier done) {
+        Deadline nextLook = Deadline.in(BETWEEN_LOOKS);
+        while (!done.getAsBoolean()) {
+            workers.check();
+            if (nextLook.hasPassed()) {
+                look();
+                nextLook = Deadline.in(BETWEEN_LOOKS);
+            }
+            Workers.sleep(Run.TICK);
+        }
+    }
+
+    /** Checks both sides and reports. Returns the INFO of each primary, or nothing while a link is down. */
+    private Optional<List<Info>> look() {
+        run.destination().check();
+        List<Info> source = new ArrayList<>();
+        for (Follower follower : followers) {
+            try {
+                Info info = follower.shard().look();
+                if (follower.follows(info) || !follower.hasCopied()) {
+                    source.add(info);
+                    continue;
+                }
+            } catch (ServerError e) {
+                if (!e.code().equals("BUSY") && !e.code().equals("LOADING")) {
+                    throw follower.shard().explain(e);
+                }
+            } catch (IOException e) {
+                // The link decides how long a break may last.
+            }
+            warnings.report(
+                    run.progress(), "the source " + follower.shard() + " does not answer, and the import tries again");
+            return Optional.empty();
+        }
+        run.progress().lagBytes(lag(source));
+        warnings.report(run.progress(), obstacle.isEmpty() ? "" : "the cut-over waits, because " + obstacle);
+        return Optional.of(source);
+    }
+
+    private boolean cutsOver() {
+        if (!run.isCutOverAsked()) {
+            obstacle = "";
+            return false;
+        }
+        if (!nextTry.hasPassed() || !rehearses()) {
+            return false;
+        }
+        run.progress().phase(Progress.Phase.CUTTING_OVER);
+        Pause pause = Pause.begin(run.shards());
+        List<Info> source = run.look();
+        if (drains(source, Deadline.in(DRAIN))) {
+            finish(pause, source);
+            return true;
+        }
+        obstacle = "the cluster did not take the last writes within " + DRAIN.toSeconds() + " s of the write pause";
+        if (++pauses == MOST_PAUSES) {
+            throw new Failure(obstacle + ", " + pauses + " times; cut over when the source has fewer writes");
+        }
+        nextTry = Deadline.in(BETWEEN_PAUSES);
+        look();
+        run.progress().phase(Progress.Phase.FOLLOWING);
+        return false;
+    }
+
+    /** Does without a pause what the cut-over does in it, and returns true if that was quick. */
+    private boolean rehearses() {
+        Optional<List<Info>> source = look();
+        if (source.isEmpty()) {
+            nextTry = Deadline.in(REHEARSAL);
+            return false;
+        }
+        Deadline deadline = Deadline.in(REHEARSAL);
+        if (!drains(source.get(), deadline)) {
+            obstacle = "the cluster is too far behind the source";
+        } else if (!run.destination().awaitReplicas(deadline)) {
+            obstacle = "a replica of the cluster is behind its primary";
+        } else {
+            obstacle = Pause.obstacle(run.shards())
+                    .map(why -> why + "; give its user +client|pause, or set spec.bootstrap.import.method to Scan")
+                    .orElse("");
+            nextTry = Deadline.in(BETWEEN_LOOKS);
+        }
+        return obstacle.isEmpty();
+    }
+
+    private void finish(Pause pause, List<Info> source) {
+        long writes = writes();
+        run.destination().check();
+        Keyspace copy = run.destination().keyspace();
+        Keyspace original = Keyspace.sum(source);
+        if (!copy.keys().equals(original.keys()) && followers.stream().noneMatch(Follower::hasSkippedKeys)) {
+            throw new Failure("the cluster is not exact: by database it has " + copy.keys() + " keys, and the source "
+                    + original.keys() + "; keep the applications on the source");
+        }
+        run.destination().awaitReplicas(Deadline.in(REPLICAS));
+        run.destination().leaveImportMode();
+        pause.extend(run.pause(), () -> {
+            // The clock can't show that somebody has ended the pause.
+            if (!drains(run.look(), Deadline.in(DRAIN)) || writes() != writes) {
+                throw new Failure("the source took writes during the cut-over, or its link broke;"
+                        + " keep the applications on the source");
+            }
+        });
+        run.progress().keys(copy.total());
+        run.progress().lagBytes(0);
+        warnings.report(run.progress(), run.pausedMessage());
+    }
+
+    private boolean drains(List<Info> source, Deadline deadline) {
+        while (lag(source) > 0
+                || !IntStream.range(0, followers.size())
+                        .allMatch(i -> followers.get(i).follows(source.get(i)))) {
+            workers.check();
+            if (deadline.hasPassed()) {
+                return false;
+            }
+            Workers.sleep(Duration.ofMillis(1));
+        }
+        workers.check();
+        return true;
+    }
+
+    private long lag(List<Info> source) {
+        return IntStream.range(0, followers.size())
+                .mapToLong(i -> followers.get(i).lag(source.get(i)))
+                .sum();
+    }
+
+    private long writes() {
+        return followers.stream().mapToLong(Follower::writes).sum();
+    }
+}

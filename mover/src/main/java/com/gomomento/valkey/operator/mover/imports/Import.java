@@ -1,0 +1,51 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Source;
+import com.gomomento.valkey.operator.mover.task.Task;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import java.util.List;
+import java.util.Optional;
+
+/** Copies a running Redis or Valkey into a new cluster that is closed to clients, and cuts over when the user asks for it. */
+public final class Import {
+    private final Task task;
+    private final Progress progress;
+
+    /** Takes a task whose action is {@code import}. */
+    public Import(Task task, Progress progress) {
+        this.task = task;
+        this.progress = progress;
+    }
+
+    /**
+     * Returns once the cluster has all of the source's data, and writes on the source are paused if it allows that.
+     *
+     * @throws Failure if another try may work
+     * @throws Refusal if another try would meet the same
+     */
+    public void run() {
+        Source source = task.source();
+        List<SourceShard> shards = SourceShard.discover(new SourceAccess(source));
+        try (Destination destination = Destination.open(task.cluster())) {
+            progress.onStop(destination::close);
+            Run run = new Run(source, shards, destination, progress);
+            List<Info> infos = run.look();
+            destination.admit(infos);
+            if (source.method().equals(Optional.of(Source.Method.SCAN))) {
+                new Scanning(run).run("the import has scanned the source");
+                return;
+            }
+            try {
+                new Following(run).run(infos);
+            } catch (Link.Forbidden e) {
+                if (source.method().isPresent()) {
+                    throw e;
+                }
+                new Scanning(run).run("the source forbids replication, so the import has scanned it");
+            }
+        } finally {
+            shards.forEach(SourceShard::close);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import com.gomomento.valkey.operator.core.model.SlotRange;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.Value;
+import com.gomomento.valkey.operator.mover.sink.Target;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.KeySlot;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Repeats the replication stream of one of the source's shards on the target. */
+final class Replayer {
+    private static final int NO_SLOT = -1;
+    private static final int SCAN_STEP = 1000;
+
+    private final SourceShard shard;
+    private final Target target;
+    private final CommandTable table;
+    private final boolean hasSlots;
+    private final Warnings warnings;
+    private final AcrossSlots acrossSlots;
+    private int database;
+
+    /** The slot of the first write since {@code MULTI}, and whether a later one had another. */
+    private int blockSlot = NO_SLOT;
+
+    private boolean blockCrosses;
+
+    /** @param hasSlots the target runs in Cluster mode */
+    Replayer(SourceShard shard, Target target, CommandTable table, boolean hasSlots, Warnings warnings) {
+        this.shard = shard;
+        this.target = target;
+        this.table = table;
+        this.hasSlots = hasSlots;
+        this.warnings = warnings;
+        this.acrossSlots = new AcrossSlots(target);
+    }
+
+    /** Sends the command on its way, and returns true if it was a write. */
+    boolean replay(Command command) throws IOException {
+        switch (command.name()) {
+            case "SELECT" -> database = Math.toIntExact(command.number(1));
+            // The target's servers may close connections that are idle.
+            case "PING" -> target.sendToAll(0, command.words());
+            // No client sees the target, and the cut-over is never inside a block. So the blocks need not be atomic.
+            case "MULTI" -> {
+                blockSlot = NO_SLOT;
+                blockCrosses = false;
+            }
+            case "EXEC" -> {
+                if (blockCrosses) {
+                    warnings.crossSlot("MULTI or script");
+                }
+            }
+            case "PUBLISH" -> {
+                if (command.keyword(1).equals("__SENTINEL__:HELLO")) {
+                    warnings.sawSentinel();
+                }
+            }
+            case "SPUBLISH", "REPLCONF", "SCRIPT" -> {}
+            default -> {
+                write(command);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void write(Command command) throws IOException {
+        switch (command.name()) {
+            case "FLUSHALL" -> flushAll();
+            case "FLUSHDB" -> flush(database);
+            case "SWAPDB" -> target.sendToAll(0, command.words());
+            case "FUNCTION" -> function(command);
+            case "RESTORE", "RESTORE-ASKING" -> restore(command);
+            case "CLUSTER", "TRIMSLOTS" -> throw shard.slotsMove();
+            case "EVAL", "EVALSHA" ->
+                throw new Refusal(
+                        "the source replicates scripts and not their effects; set lua-replicate-commands yes there");
+            default -> keyed(Dialect.plain(command));
+        }
+    }
+
+    private void keyed(Command command) {
+        int[] keys = table.keys(command);
+        int slot = KeySlot.of(command.word(keys[0]));
+        if (!shard.slots().contains(slot)) {
+            // A key that a node holds without its slot can still expire.
+            if (command.name().equals("DEL") || command.name().equals("UNLINK")) {
+                return;
+            }
+            throw shard.slotsMove();
+        }
+        noteInBlock(slot);
+        boolean crosses = false;
+        for (int i = 1; hasSlots && !crosses && i < keys.length; i++) {
+            crosses = KeySlot.of(command.word(keys[i])) != slot;
+        }
+        if (crosses) {
+            warnings.crossSlot(command.name());
+        } else if (!command.name().equals("MSETEX")) {
+            target.send(slot, database, command.words());
+            return;
+        }
+        List<Command> parts = Dialect.split(command, keys);
+        if (parts.isEmpty()) {
+            acrossSlots.run(database, command, keys);
+        }
+        parts.forEach(part -> target.send(KeySlot.of(part.word(1)), database, part.words()));
+    }
+
+    private void noteInBlock(int slot) {
+        blockCrosses |= hasSlots && blockSlot != NO_SLOT && blockSlot != slot;
+        blockSlot = slot;
+    }
+
+    /** The payload has the source's format, which the target may not accept. */
+    private void restore(Command command) throws IOException {
+        int slot = KeySlot.of(command.word(1));
+        if (!shard.slots().contains(slot)) {
+            throw shard.slotsMove();
+        }
+        noteInBlock(slot);
+        long ttl = command.number(2);
+        boolean absolute = IntStream.range(4, command.size())
+                .anyMatch(i -> command.keyword(i).equals("ABSTTL"));
+        long expiresAt = ttl == 0 || absolute ? ttl : System.currentTimeMillis() + ttl;
+        target.restore(new Entry.Key(database, command.word(1), expiresAt, Value.ofDump(command.word(3))), true);
+    }
+
+    /** The primaries of a cluster each send the same change, so each must be harmless the second time. */
+    private void function(Command command) throws IOException {
+        switch (command.keyword(1)) {
+            case "LOAD" -> load(target, command.word(command.size() - 1));
+            case "RESTORE" -> {
+                if (command.keyword(3).equals("FLUSH")) {
+                    target.sendToAll(0, Command.of("FUNCTION", "FLUSH").words());
+                }
+                Entry.Function.ofDump(command.word(2)).forEach(library -> load(target, library.code()));
+            }
+            case "DELETE" -> {
+                for (int slot : oneSlotOfEachPrimary(SlotSet.ALL)) {
+                    if (target.ask(slot, 0, command.words()) instanceof Reply.Rejected(String line)
+                            && !line.contains("not found")) {
+                        throw new Failure("the cluster rejected FUNCTION DELETE: " + line);
+                    }
+                }
+            }
+            default -> target.sendToAll(0, command.words());
+        }
+    }
+
+    /** Loads a library of functions into each primary. */
+    static void load(Target target, byte[] code) {
+        target.sendToAll(0, Command.of("FUNCTION", "LOAD", "REPLACE", code).words());
+    }
+
+    private void flushAll() throws IOException {
+        if (shard.isAlone()) {
+            target.sendToAll(0, Command.of("FLUSHALL", "SYNC").words());
+            return;
+        }
+        Set<Integer> databases = new TreeSet<>();
+        for (int slot : oneSlotOfEachPrimary(shard.slots())) {
+            Reply keyspace = target.call(slot, 0, Command.of("INFO", "keyspace").words());
+            databases.addAll(Info.parse(keyspace.text()).keysByDatabase().keySet());
+        }
+        for (int each : databases) {
+            flush(each);
+        }
+    }
+
+    private void flush(int flushed) throws IOException {
+        if (flushed >= target.primaries().getFirst().databases()) {
+            return;
+        }
+        if (shard.isAlone()) {
+            target.sendToAll(flushed, Command.of("FLUSHDB", "SYNC").words());
+            return;
+        }
+        for (int slot : oneSlotOfEachPrimary(shard.slots())) {
+            String cursor = "0";
+            do {
+                List<Reply> step = target.call(
+                                slot,
+                                flushed,
+                                Command.of("SCAN", cursor, "COUNT", SCAN_STEP).words())
+                        .items();
+                for (Reply key : step.get(1).items()) {
+                    int own = KeySlot.of(key.bytes());
+                    if (shard.slots().contains(own)) {
+                        target.send(
+                                own, flushed, Command.of("UNLINK", key.bytes()).words());
+                    }
+                }
+                cursor = step.getFirst().text();
+            } while (!cursor.equals("0"));
+        }
+    }
+
+    private List<Integer> oneSlotOfEachPrimary(SlotSet among) {
+        return target.primaries().stream()
+                .flatMap(primary -> primary.slots().and(among).ranges().stream().limit(1))
+                .map(SlotRange::first)
+                .toList();
+    }
+}

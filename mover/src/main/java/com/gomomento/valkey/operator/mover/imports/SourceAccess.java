@@ -1,0 +1,200 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.task.Source;
+import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
+import com.gomomento.valkey.operator.mover.wire.Connection;
+import com.gomomento.valkey.operator.mover.wire.Endpoint;
+import com.gomomento.valkey.operator.mover.wire.Login;
+import com.gomomento.valkey.operator.mover.wire.ServerError;
+import com.gomomento.valkey.operator.mover.wire.Tls;
+import com.gomomento.valkey.operator.valkey.tls.TlsSockets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The way into the source's servers: address, TLS and password, and what to tell the user if one of them is wrong. */
+final class SourceAccess {
+    private static final int DEFAULT_PORT = 6379;
+    private static final String FIELD = "spec.bootstrap.import";
+    private static final Pattern ADDRESS = Pattern.compile(
+            "(?:(?:redis|valkey)(?<tls>s)?://)?(?:\\[(?<ip>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>\\d{1,5}))?(?:/0?)?");
+
+    private final Source source;
+    private final Optional<SSLContext> context;
+    private final Endpoint seed;
+
+    SourceAccess(Source source) {
+        this.source = source;
+        Matcher address = ADDRESS.matcher(source.address().strip());
+        int port = !address.matches()
+                ? 0
+                : Optional.ofNullable(address.group("port"))
+                        .map(Integer::parseInt)
+                        .orElse(DEFAULT_PORT);
+        if (port < 1 || port > 0xffff) {
+            // The address is not quoted, because it may hold a password.
+            throw new Refusal(FIELD + ".address must be host:port, or a redis:// or rediss:// URL without a password"
+                    + " and without a database; all databases are imported");
+        }
+        String host = Objects.requireNonNullElse(address.group("ip"), address.group("host"));
+        context = source.tls().isPresent() || address.group("tls") != null
+                ? Optional.of(context(source.tls()))
+                : Optional.empty();
+        seed = new Endpoint(
+                host, port, tls(source.tls().flatMap(Source.Tls::serverName).orElse(host)), login());
+    }
+
+    /** Returns the server that the spec names. */
+    Endpoint seed() {
+        return seed;
+    }
+
+    /** Returns the way to a node of a cluster, whose certificate may be for the name in the spec or for its own. */
+    Endpoint find(ClusterNodes.Node node, Duration timeout) {
+        Endpoint shared = seed.at(node.ip().isEmpty() ? seed.host() : node.ip(), node.port());
+        if (context.isEmpty() || source.tls().flatMap(Source.Tls::serverName).isPresent()) {
+            return shared;
+        }
+        try {
+            Connection.open(shared, timeout).close();
+            return shared;
+        } catch (SSLHandshakeException e) {
+            return new Endpoint(
+                    shared.host(), shared.port(), tls(node.hostname().orElse(shared.host())), seed.login());
+        } catch (IOException e) {
+            throw explain(shared, e);
+        }
+    }
+
+    /** Returns what to tell the user about a request that failed. */
+    Failure explain(Endpoint endpoint, IOException e) {
+        String code = e instanceof ServerError error ? error.code() : "";
+        String what;
+        if (code.equals("WRONGPASS")) {
+            what = "refuses the username or password in the Secret "
+                    + source.credentialsSecret().orElse("");
+        } else if (code.equals("NOAUTH")) {
+            what = "asks for a password; name a Secret with the key password in " + FIELD + ".credentialsSecretRef";
+        } else if (code.equals("NOPERM")) {
+            what = "denies its user a right that the import needs (" + e.getMessage() + ")";
+        } else if (!code.isEmpty()) {
+            what = "answers with an error (" + e.getMessage() + ")";
+        } else if (e instanceof SSLException) {
+            what = "fails the TLS handshake (" + e.getMessage() + "); check tls, serverName, caSecretRef and"
+                    + " certificateSecretRef in " + FIELD;
+        } else {
+            what = "can't be reached (" + (e instanceof UnknownHostException ? "unknown host" : e.getMessage())
+                    + "); check address and tls in " + FIELD + ", and the network policies";
+        }
+        return new Failure("the source " + endpoint + " " + what, e);
+    }
+
+    private Optional<Login> login() {
+        return source.credentialsDir().map(folder -> {
+            Path username = folder.resolve("username");
+            return new Login(
+                    Files.exists(username)
+                            ? Optional.of(read(username, "username", source.credentialsSecret())
+                                            .strip())
+                                    .filter(name -> !name.isEmpty())
+                            : Optional.empty(),
+                    // A Secret that was made from a file or with echo ends in a line feed.
+                    read(folder.resolve("password"), "password", source.credentialsSecret())
+                            .replaceFirst("\r?\n\\z", ""));
+        });
+    }
+
+    private Optional<Tls> tls(String name) {
+        return context.map(ssl -> (plain, host) -> {
+            SSLSocket socket = (SSLSocket) ssl.getSocketFactory().createSocket(plain, name, plain.getPort(), true);
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            return socket;
+        });
+    }
+
+    private static SSLContext context(Optional<Source.Tls> tls) {
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            // Without a store, the JDK's public CAs count.
+            trust.init(tls.filter(t -> t.caFile().isPresent())
+                    .map(SourceAccess::authorities)
+                    .orElse(null));
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(
+                    tls.filter(t -> t.certFile().isPresent() && t.keyFile().isPresent()).stream()
+                            .map(SourceAccess::identity)
+                            .toArray(KeyManager[]::new),
+                    trust.getTrustManagers(),
+                    null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new Failure("TLS can't be set up for the source", e);
+        }
+    }
+
+    private static KeyStore authorities(Source.Tls tls) {
+        byte[] pem = read(tls.caFile().orElseThrow(), "ca.crt", tls.caSecret()).getBytes(UTF_8);
+        String wrong = "ca.crt in the Secret " + tls.caSecret().orElse("") + " is no certificate in PEM";
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate authority :
+                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
+                store.setCertificateEntry("ca-" + store.size(), authority);
+            }
+            if (store.size() == 0) {
+                throw new Failure(wrong);
+            }
+            return store;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new Failure(wrong, e);
+        }
+    }
+
+    private static KeyManager identity(Source.Tls tls) {
+        try {
+            return TlsSockets.identity(
+                    read(tls.certFile().orElseThrow(), "tls.crt", tls.certificateSecret()),
+                    read(tls.keyFile().orElseThrow(), "tls.key", tls.certificateSecret()));
+        } catch (GeneralSecurityException e) {
+            throw new Failure(
+                    "tls.crt and tls.key in the Secret "
+                            + tls.certificateSecret().orElse("") + " are no certificate and its unencrypted key in PEM",
+                    e);
+        }
+    }
+
+    private static String read(Path file, String key, Optional<String> secret) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new Failure(
+                    "the Secret " + secret.orElse("") + " is missing, or has no text under the key " + key, e);
+        }
+    }
+}

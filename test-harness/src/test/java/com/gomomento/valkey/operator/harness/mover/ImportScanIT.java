@@ -1,0 +1,90 @@
+package com.gomomento.valkey.operator.harness.mover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.gomomento.valkey.operator.harness.valkey.Release;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An import from a source that forbids replication, as managed services do. */
+class ImportScanIT {
+    private static final String AND_TO_PAUSE = " +client|pause +client|unpause";
+
+    private final ImportGround ground;
+
+    ImportScanIT(@TempDir Path folder) {
+        this.ground = new ImportGround(folder);
+    }
+
+    @AfterEach
+    void close() {
+        ground.close();
+    }
+
+    @Test
+    void scansAgainInThePauseIfTheSourceHasChanged() {
+        ImportSide source = ground.redis("NEWEST", "--rename-command", "PSYNC", "");
+        MoverCluster target = MoverCluster.form(ground.servers("cluster-databases 3"), Release.V9_1, 2, 0);
+        source.callAll("FUNCTION", "LOAD", ImportGround.LIBRARY.formatted("library"));
+        source.call("SET gone 1");
+        ObjectNode task = ground.task(source, ImportGround.TO_SCAN + AND_TO_PAUSE + " +replconf", target);
+
+        try (ImportWorkload workload = new ImportWorkload(source, 41, true)) {
+            workload.await(1000);
+            Mover mover = ground.follow(task);
+            assertThat(mover.reports().getLast().path("message").asText())
+                    .contains("forbids replication", "does not follow");
+            source.call("DEL gone");
+            ground.cutOver(mover, "paused until");
+        }
+
+        assertThat(source.isPaused()).isTrue();
+        ground.assertSame(source, target);
+    }
+
+    @Test
+    void scansAnUnchangedClusterOnce() {
+        ImportSide source = ground.client(MoverCluster.form(ground.servers(), Release.V9_1, 2, 0));
+        MoverCluster target = ground.standalone();
+        Stream.of("SET a 1 EX 3600", "SET b 2").forEach(source::call);
+        ObjectNode task = ground.task(source, ImportGround.TO_SCAN, target);
+        task.withObjectProperty("source").put("method", "Scan");
+
+        ground.cutOver(ground.follow(task), "keep its writes stopped");
+
+        assertThat(source.info("commandstats", "cmdstat_dump")).allMatch(calls -> calls.startsWith("calls=1,"));
+        ground.assertSame(source, target);
+    }
+
+    @Test
+    void stopsIfTheSourceChangesDuringTheLastScan() {
+        ImportSide source = ground.redis("OLDEST");
+        MoverCluster target = ground.standalone();
+        source.call("SET a 1 EX 3600");
+        ObjectNode task = ground.task(source, ImportGround.TO_SCAN, target);
+        Gate gate = ground.gate(source, task);
+        Mover mover = ground.follow(task);
+        ground.assertSame(source, target);
+        source.call("SET b 1");
+
+        gate.holdingRequest("DUMP");
+        ground.askForCutOver();
+        gate.awaitHeld(mover);
+        source.call("SET c 1");
+        gate.open();
+
+        Mover.assertEnded(mover.result(), "Failed", "changed during the last scan");
+    }
+
+    @Test
+    void doesNotScanIfTheSpecSaysFollow() {
+        ObjectNode task = ground.task(ground.redis("OLDEST"), ImportGround.TO_SCAN, ground.standalone());
+        task.withObjectProperty("source").put("method", "Follow");
+
+        Mover.assertEnded(ground.start(task).result(), "Refused", "forbids replication", "+psync");
+    }
+}

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The operator's image for ./dev: the recipe in deploy/image, with a cache by content.
 
-OPERATOR_MODULES=(core logging valkey-adapter k8s-adapter operator-app)
+OPERATOR_MODULES=(core logging valkey-adapter k8s-adapter operator-app mover)
 
 # operator_sources: everything that decides what the operator's image holds.
 operator_sources() {

@@ -236,7 +236,7 @@ command_bench() {
     fi
     shift
     ensure_jdk25
-    if grep -q 'Needs no instance' "$ROOT/test-harness/bench/$name"; then
+    if grep -qi 'needs no instance' "$ROOT/test-harness/bench/$name"; then
         export_server_roots
     elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover;
 import com.gomomento.valkey.operator.mover.backup.Backup;
 import com.gomomento.valkey.operator.mover.backup.Deletion;
 import com.gomomento.valkey.operator.mover.imports.Import;
+import com.gomomento.valkey.operator.mover.restore.Restore;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Progress.Outcome;
@@ -53,7 +54,7 @@ public final class Main {
         switch (task.action()) {
             case BACKUP -> new Backup(task, progress).run();
             case DELETE -> new Deletion(task).run();
-            case RESTORE -> throw new Refusal("this mover can't restore");
+            case RESTORE -> new Restore(task, progress).run();
             case IMPORT -> new Import(task, progress).run();
         }
         end(Outcome.COMPLETED, Optional.empty());

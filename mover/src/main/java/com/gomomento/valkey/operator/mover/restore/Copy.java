@@ -1,0 +1,180 @@
+package com.gomomento.valkey.operator.mover.restore;
+
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.RdbException;
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
+import com.gomomento.valkey.operator.mover.rdb.Value;
+import com.gomomento.valkey.operator.mover.sink.Target;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
+final class Copy implements Scan.Visitor {
+
+    private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
+
+    /**
+     * The keys that did not arrive, for good reasons.
+     *
+     * @param expired their TTL had passed
+     * @param taken a key of that name was there
+     */
+    record Skipped(long expired, long taken) {}
+
+    private final Target target;
+    private final boolean refill;
+    private final Store store;
+    private final Progress progress;
+    private final Heartbeat heartbeat;
+
+    private boolean replace;
+    private long now = System.currentTimeMillis();
+    private long unreported;
+    private long expired;
+    private long lasting;
+
+    Copy(Target target, boolean refill, Store store, Progress progress) {
+        this.target = target;
+        this.refill = refill;
+        this.store = store;
+        this.progress = progress;
+        this.heartbeat = new Heartbeat(target);
+    }
+
+    Skipped run(List<Part> parts, Check.Findings findings) {
+        try {
+            if (refill) {
+                // A cache that was full is as good again if it drops some keys.
+                target.allowEvictions();
+            } else {
+                empty();
+            }
+            findings.libraries().forEach(this::load);
+            for (Part part : parts) {
+                copy(part, findings.checksums().getOrDefault(part.path(), 0L));
+            }
+            target.finish();
+            if (!refill) {
+                count();
+            }
+        } catch (IOException e) {
+            throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
+        }
+        return new Skipped(expired, target.takenKeys());
+    }
+
+    /** Flushes in the background, because a primary that blocks for long is failed over. The memory is needed back all the same. */
+    private void empty() throws IOException {
+        target.sendToAll(0, words("FLUSHALL", "ASYNC"));
+        target.sendToAll(0, words("FUNCTION", "FLUSH"));
+        long start = System.nanoTime();
+        for (boolean freeing = true; freeing; ) {
+            freeing = false;
+            for (Reply memory : target.askAll(words("INFO", "memory"))) {
+                freeing |= Info.parse(memory.text()).number("lazyfree_pending_objects") > 0;
+            }
+            if (freeing) {
+                pause(start);
+            }
+        }
+    }
+
+    private static void pause(long start) {
+        if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
+            throw new Failure("the servers have not freed the keys of an earlier attempt in time");
+        }
+        try {
+            Thread.sleep(20);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure("the mover was stopped", e);
+        }
+    }
+
+    private void load(Entry.Function library) {
+        byte[][] command = refill ? words("FUNCTION", "LOAD", "") : words("FUNCTION", "LOAD", "REPLACE", "");
+        command[command.length - 1] = library.code();
+        for (Reply reply : target.askAll(command)) {
+            if (reply instanceof Reply.Rejected(String line) && !(refill && line.endsWith("already exists"))) {
+                String message = "the servers rejected the function library " + library.library() + ": "
+                        + line.replaceFirst("[.\\s]+$", "");
+                throw line.startsWith("ERR") ? new Refusal(message) : new Failure(message);
+            }
+        }
+    }
+
+    private void copy(Part part, long checksum) {
+        // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a stray
+        // mover wrote.
+        replace = !refill && part.sha256().isPresent();
+        String changed = part.location() + " has changed since it was checked";
+        try (InputStream file = new ReadAhead(store.read(part.path()))) {
+            RdbReader reader = new RdbReader(file, target.largestValue());
+            Scan.run(part, reader, progress, this);
+            if (reader.checksum() != checksum) {
+                throw new Failure(changed);
+            }
+        } catch (RdbException e) {
+            throw new Failure(changed + ", and now " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new Failure(part.location() + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void key(int slot, Entry.Key key) {
+        // The server's clock decides about the keys that have only just expired.
+        if (!Restore.longExpired(key)) {
+            target.restore(key, replace);
+        }
+        if (key.expiresAt() != 0 && key.expiresAt() <= now) {
+            expired++;
+            return;
+        }
+        unreported++;
+        if (key.expiresAt() == 0 && key.value().kind() != Value.Kind.HASH_WITH_TTLS) {
+            lasting++;
+        }
+    }
+
+    @Override
+    public void step() {
+        progress.add(unreported, 0);
+        unreported = 0;
+        now = System.currentTimeMillis();
+        heartbeat.beat();
+    }
+
+    /** The mover of an earlier attempt may have lived long enough to flush. No reply to this one would show that. */
+    private void count() throws IOException {
+        long found = 0;
+        for (Reply reply : target.askAll(words("INFO", "keyspace"))) {
+            Info keyspace = Info.parse(reply.text());
+            for (int database : keyspace.keysByDatabase().keySet()) {
+                Info counts = keyspace.parts("db" + database);
+                found += counts.number("keys") - counts.number("expires");
+            }
+        }
+        long expected = lasting - target.takenKeys();
+        if (found < expected) {
+            throw new Failure("the servers hold " + found + " of the " + expected
+                    + " restored keys without a TTL, so somebody else has deleted keys");
+        }
+    }
+
+    private static byte[][] words(String... words) {
+        return Arrays.stream(words)
+                .map(word -> word.getBytes(StandardCharsets.US_ASCII))
+                .toArray(byte[][]::new);
+    }
+}

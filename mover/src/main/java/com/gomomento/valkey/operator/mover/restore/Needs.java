@@ -1,0 +1,57 @@
+package com.gomomento.valkey.operator.mover.restore;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.Value;
+import com.gomomento.valkey.operator.mover.sink.Primary;
+import java.util.stream.IntStream;
+
+/**
+ * The least memory that each slot's keys take in a server. It errs only downwards, so it refuses nothing that fits. What it lets pass
+ * wrongly is caught while copying.
+ */
+final class Needs {
+
+    /** A key's object and its place in the table. Real servers take 35 bytes and more, since they round sizes up. */
+    private static final int KEY_BYTES = 20;
+
+    private static final int TTL_BYTES = 16;
+
+    /** A member's header and its place in a hash table. */
+    private static final int MEMBER_BYTES = 10;
+
+    /** A sorted set's member also has a score and a place in the order. */
+    private static final int SORTED_MEMBER_BYTES = 24;
+
+    private static final long MEBIBYTE = 1 << 20;
+
+    private final long[] bySlot = new long[SlotSet.COUNT];
+
+    void add(int slot, Entry.Key key, Primary primary) {
+        Value value = key.value();
+        long perMember = value.kind() == Value.Kind.SORTED_SET ? SORTED_MEMBER_BYTES : MEMBER_BYTES;
+        bySlot[slot] += KEY_BYTES
+                + key.name().length
+                + (key.expiresAt() == 0 ? 0 : TTL_BYTES)
+                + value.contentBytes()
+                + (value.members() > primary.compactMembers() ? value.members() * perMember : 0);
+    }
+
+    /** Takes another file in. Where two files have keys of one slot, these may be the same keys, so only the larger need is sure. */
+    void include(Needs file) {
+        for (int slot = 0; slot < bySlot.length; slot++) {
+            bySlot[slot] = Math.max(bySlot[slot], file.bySlot[slot]);
+        }
+    }
+
+    void requireRoomIn(Primary primary) {
+        long bytes = IntStream.range(0, bySlot.length)
+                .filter(primary.slots()::contains)
+                .mapToLong(slot -> bySlot[slot])
+                .sum();
+        if (bytes > primary.roomBytes()) {
+            throw primary.tooSmall("has room for " + primary.roomBytes() / MEBIBYTE + " MiB and would need at least "
+                    + Math.ceilDiv(bytes, MEBIBYTE) + " MiB");
+        }
+    }
+}

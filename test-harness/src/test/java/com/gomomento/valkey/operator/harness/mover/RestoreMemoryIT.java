@@ -1,0 +1,119 @@
+package com.gomomento.valkey.operator.harness.mover;
+
+import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
+import static com.gomomento.valkey.operator.harness.mover.Restores.assertEnds;
+import static com.gomomento.valkey.operator.harness.mover.Restores.keys;
+import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.gomomento.valkey.operator.harness.valkey.Release;
+import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
+import com.gomomento.valkey.operator.harness.valkey.ValkeyServers;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What fits is not refused, and what does not fit is never Completed. */
+class RestoreMemoryIT {
+
+    private final ValkeyServers servers = new ValkeyServers();
+    private final Path store;
+
+    RestoreMemoryIT(@TempDir Path store) {
+        this.store = store;
+    }
+
+    @AfterEach
+    void end() {
+        servers.close();
+    }
+
+    private MoverCluster limited(Release release, String policy) {
+        // In the background, a server evicts far more large values than it must.
+        servers.with("lazyfree-lazy-eviction no");
+        return MoverCluster.standalone(servers.with("maxmemory 8mb").with("maxmemory-policy " + policy), release, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            V9_1 | redis.call('SET', 'key:' .. n, string.rep('x', 100))
+            V8_1 | redis.call('SET', 'key:' .. n, string.rep('x', 1000), 'EX', 9999)
+            V9_1 | redis.call('SET', n, n)
+            V9_1 | redis.call('HSET', 'key:' .. math.floor(n / 10), n, 'value')
+            V9_1 | redis.call('ZADD', 'key:' .. math.floor(n / 200), n, n)
+            V8_1 | redis.call('SADD', 'key:' .. math.floor(n / 600), 'm' .. n)
+            V9_1 | redis.call('RPUSH', 'key:' .. math.floor(n / 500), string.rep('x', 50))
+            """)
+    void aFullCacheNeedsNextToNothingMoreThanItHad(Release release, String write) throws IOException {
+        MoverCluster source = limited(release, "allkeys-lru");
+        ValkeyServer full = source.primaries().getFirst();
+        String script = "for n = ARGV[1] * 2000, ARGV[1] * 2000 + 1999 do " + write + " end return 'OK'";
+        for (int round = 0; MoverCluster.info(full).is("evicted_keys", "0"); round++) {
+            ok(full, "EVAL", script, "0", Integer.toString(round));
+        }
+        Restores.save(full, store.resolve("full.rdb"));
+
+        MoverCluster target = MoverCluster.standalone(servers, release, 0);
+        // The mover's own connection takes some kilobytes, so a key may be evicted. The estimate must not be in the
+        // way.
+        assertThat(Restores.run(ofFiles(target, store, "full.rdb"))
+                        .path("phase")
+                        .asText())
+                .isEqualTo("Copying");
+        ok(target.primaries().getFirst(), "CONFIG", "SET", "maxmemory", "8500kb");
+        JsonNode report = assertEnds(ofFiles(target, store, "full.rdb"), "Completed");
+        assertThat(keys(target.primaries()))
+                .isEqualTo(report.path("keys").asLong())
+                .isPositive();
+    }
+
+    @Test
+    void oneShardThatIsTooSmallIsNamedBeforeAnythingIsWritten() throws IOException {
+        MoverCluster target = MoverCluster.form(servers.with("maxmemory 8mb"), Release.V9_1, 2, 0);
+        ok(target.primaries().getFirst(), "SET", "b", "was here");
+        Restores.writeStrings(store.resolve("skewed.rdb"), 7500, "x".repeat(1000), "{a}");
+        assertEnds(
+                ofFiles(target, store, "skewed.rdb"),
+                "Refused",
+                "shard 1",
+                "at least 8 MiB",
+                "spec.resources.memory",
+                "add shards");
+        assertThat(keys(target.primaries())).isOne();
+
+        Restores.writeStrings(store.resolve("even.rdb"), 7500, "x".repeat(1000), "a");
+        assertEnds(ofFiles(target, store, "even.rdb"), "Completed");
+    }
+
+    /** The allocator rounds these values up, so the estimate lets them pass. */
+    @ParameterizedTest
+    @CsvSource({
+        "noeviction, ran out of memory, Refused",
+        "allkeys-lru, has evicted keys, Completed",
+        "volatile-lru, ran out of memory, Refused"
+    })
+    void whatTurnsOutTooLargeIsRefusedUnlessACacheIsRefilled(String policy, String words, String refill)
+            throws IOException {
+        MoverCluster target = limited(Release.V9_1, policy);
+        Restores.writeStrings(store.resolve("tight.rdb"), 44_000, "x".repeat(130), "key");
+        assertEnds(ofFiles(target, store, "tight.rdb"), "Refused", words);
+
+        Restores.writeStrings(store.resolve("double.rdb"), 16_000, "x".repeat(1000), "other");
+        assertEnds(ofFiles(target, store, "double.rdb").put("slots", "0-16383"), refill);
+    }
+
+    @Test
+    void theMoverHoldsOneValueOnce() throws IOException {
+        MoverCluster target = MoverCluster.standalone(servers, Release.V9_1, 0);
+        Restores.writeStrings(store.resolve("large.rdb"), 3, "x".repeat(34 << 20), "key");
+        Mover.assertEnded(Mover.run(store, ofFiles(target, store, "large.rdb"), "-Xmx64m"), "Completed");
+        assertThat(target.primaries().getFirst().call("STRLEN", "key2")).isEqualTo(Integer.toString(34 << 20));
+        Mover.assertEnded(
+                Mover.run(store, ofFiles(target, store, "large.rdb"), "-Xmx48m"), "Refused", "the mover's memory");
+    }
+}

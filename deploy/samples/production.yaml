@@ -65,7 +65,7 @@ spec:
     # The pods that run this cluster's backups, restores and imports.
     - from:
         - podSelector:
-            matchLabels: {app.kubernetes.io/name: valkey-mover, app.kubernetes.io/instance: orders}
+            matchLabels: {app.kubernetes.io/name: valkey-mover, valkey.gomomento.com/mover-of: orders}
       ports:
         - port: 6379
     # The pods of the cluster and the operator also need the cluster bus.

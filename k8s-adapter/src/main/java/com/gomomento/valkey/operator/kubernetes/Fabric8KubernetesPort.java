@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.AdoptionPort;
+import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -33,12 +34,15 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.v06.EarlierOperators;
 import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
+import com.gomomento.valkey.operator.kubernetes.watch.BackupViews;
 import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
 import com.gomomento.valkey.operator.kubernetes.watch.Watches;
+import com.gomomento.valkey.operator.kubernetes.write.BackupWriter;
 import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
 import com.gomomento.valkey.operator.kubernetes.write.EventWriter;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesLoadPort;
+import com.gomomento.valkey.operator.kubernetes.write.MoverImage;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
 import com.gomomento.valkey.operator.kubernetes.write.SecretWriter;
 import com.gomomento.valkey.operator.kubernetes.write.StatusWriter;
@@ -91,6 +95,9 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final LoadPort load;
     private final AdoptionPort adoption;
     private final EarlierOperators earlier;
+    private final MoverImage moverImage;
+    private final BackupPort backups;
+    private final BackupViews backupViews;
     private final Duration patience;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("kubernetes-call-", 0).factory());
@@ -108,6 +115,9 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.adoption = new V06Objects(api, mirror, this::complete, clock);
+        this.moverImage = new MoverImage(api);
+        this.backups = new BackupWriter(api, mirror, writer, moverImage);
+        this.backupViews = new BackupViews(api, mirror, watches);
         this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
         this.executor = new KubernetesActions(writer, status, mirror, known);
@@ -236,7 +246,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         }
         return switch (complete(present.catalog(), present.declaration())) {
             case Decoded.Usable<Catalog>(Catalog catalog) ->
-                new Present(present.declaration(), catalog, present.view(), present.published());
+                new Present(
+                        present.declaration(),
+                        catalog,
+                        backupViews.addTo(present.view(), present.declaration()),
+                        present.published());
             case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
         };
     }
@@ -349,6 +363,21 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return Optional.of(adoption);
     }
 
+    @Override
+    public Optional<BackupPort> backups() {
+        return Optional.of(backups);
+    }
+
+    /** Runs movers from this image. Call it, or {@link #runMoversLike}, if clusters have backups. */
+    public void runMoversFrom(String image) {
+        moverImage.set(image);
+    }
+
+    /** Runs movers from the image of this pod, which is the operator's own. */
+    public void runMoversLike(String namespace, String pod) {
+        moverImage.takeFrom(new ObjectName(namespace, pod));
+    }
+
     /** Returns the port for utilization and autoscaling. Use it only after {@link #awaitSynced} returned true. */
     public LoadPort load() {
         return load;
@@ -358,6 +387,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public void close() {
         watches.close();
+        backupViews.close();
         secrets.close();
         events.close();
         threads.shutdownNow();

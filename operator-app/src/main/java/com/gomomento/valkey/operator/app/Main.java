@@ -66,10 +66,10 @@ public final class Main {
 
     /** In a rolling update of the Deployment, the old pod stops only after this one has started. */
     private static void awaitEarlierOperators(Fabric8KubernetesPort kubernetes) throws InterruptedException {
-        String ownPod = System.getenv().getOrDefault("HOSTNAME", "unknown");
+
         while (true) {
             try {
-                List<String> pods = kubernetes.earlierOperators(ownNamespace(), ownPod);
+                List<String> pods = kubernetes.earlierOperators(ownNamespace(), ownPod());
                 if (pods.isEmpty()) {
                     return;
                 }
@@ -96,6 +96,8 @@ public final class Main {
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
         config.watchNamespace().ifPresent(kubernetes::restrictTo);
+        config.moverImage()
+                .ifPresentOrElse(kubernetes::runMoversFrom, () -> kubernetes.runMoversLike(ownNamespace(), ownPod()));
         kubernetes.start(fleet::wake);
         while (true) {
             Thread.sleep(HEALTH_CHECK);
@@ -147,6 +149,10 @@ public final class Main {
                 return Optional.empty();
             }
         }
+    }
+
+    private static String ownPod() {
+        return System.getenv().getOrDefault("HOSTNAME", "unknown");
     }
 
     private static String ownNamespace() {

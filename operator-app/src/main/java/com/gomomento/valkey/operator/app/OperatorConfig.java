@@ -12,8 +12,13 @@ import java.util.stream.Stream;
  * @param defaultZoneSpread for clusters without a {@code zoneSpread} of their own; {@code bestEffort} by default
  * @param metricsPort 1024 to 65535; by default no port is open
  * @param watchNamespace the only namespace to look after; all by default
+ * @param moverImage for backups, restores and imports; the operator's own by default
  */
-record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPort, Optional<String> watchNamespace) {
+record OperatorConfig(
+        ZoneSpread defaultZoneSpread,
+        Optional<Integer> metricsPort,
+        Optional<String> watchNamespace,
+        Optional<String> moverImage) {
 
     /** The name of the ConfigMap. It is in the operator's own namespace. */
     static final String CONFIG_MAP = "valkey-operator-config";
@@ -34,7 +39,8 @@ record OperatorConfig(ZoneSpread defaultZoneSpread, Optional<Integer> metricsPor
                 .map(value -> new OperatorConfig(
                         value,
                         port(data.getOrDefault("metricsPort", "").strip()),
-                        namespace(data.getOrDefault("watchNamespace", "").strip())))
+                        namespace(data.getOrDefault("watchNamespace", "").strip()),
+                        Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty())))
                 .orElseThrow(() -> new IllegalArgumentException(DEFAULT_ZONE_SPREAD + " of ConfigMap " + CONFIG_MAP
                         + " is '" + spread + "', allowed is bestEffort or required"));
     }

@@ -6,11 +6,11 @@ import com.gomomento.valkey.operator.core.model.SecretText;
 /** The ACL users of the mover. No right names a subcommand that Valkey 8.0 lacks, because a server would refuse the whole user. */
 public enum MoverUser {
     /** Takes snapshots. It can't write. Without {@code replconf}, a snapshot would go through the server's disk. */
-    BACKUP("backup", "resetkeys resetchannels -@all +psync +replconf +info +ping +cluster|nodes"),
+    BACKUP("backup", "resetkeys resetchannels -@all +psync +replconf +info +cluster|nodes"),
     /** Fills servers from files. It can't read a key. */
     RESTORE(
             "restore",
-            "resetkeys resetchannels ~* -@all +restore +flushall +select +wait +info +ping +cluster|nodes +config|get"
+            "resetkeys resetchannels ~* -@all +restore +flushall +select +wait +info +cluster|nodes +config|get"
                     + " +module|list +function|load +function|flush"),
     /** Repeats the writes of another server. */
     IMPORT(
@@ -18,17 +18,22 @@ public enum MoverUser {
             "resetkeys resetchannels ~* -@all +@write +@read +@transaction +select +wait +info +ping +cluster|nodes +command"
                     + " +config|get +config|set +module|list +client");
 
-    private final String username;
+    private final String purpose;
     private final String rights;
 
     MoverUser(String purpose, String rights) {
-        this.username = InternalUsers.OPERATOR + "-" + purpose;
+        this.purpose = purpose;
         this.rights = rights;
     }
 
     /** Returns the name with which the mover logs in. */
     public String username() {
-        return username;
+        return InternalUsers.OPERATOR + "-" + purpose;
+    }
+
+    /** Returns {@code backup}, {@code restore} or {@code import}. */
+    public String purpose() {
+        return purpose;
     }
 
     /** Returns the rules that follow the password in {@code ACL SETUSER}. */
@@ -42,6 +47,7 @@ public enum MoverUser {
      * @param attempt another number locks the mover of an earlier attempt out
      */
     public SecretText password(SecretText operator, int attempt) {
-        return SecretText.of(SecretText.of(username + attempt + operator.reveal()).sha256Hex());
+        return SecretText.of(
+                SecretText.of(username() + attempt + operator.reveal()).sha256Hex());
     }
 }

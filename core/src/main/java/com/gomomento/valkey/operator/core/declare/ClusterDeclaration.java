@@ -264,6 +264,11 @@ public record ClusterDeclaration(
         return with(formedAt, rotation, dnsDomain, requests, details.withReach(reach));
     }
 
+    /** Returns a copy with other further fields. */
+    public ClusterDeclaration withDetails(DeclarationDetails other) {
+        return with(formedAt, rotation, dnsDomain, requests, other);
+    }
+
     /** Returns the mode, and the Services that clients use. */
     public Reach reach() {
         return details.reach();

@@ -19,8 +19,9 @@ public final class InternalUsers {
      */
     public static final String IDENTITY = OPERATOR + "-identity";
 
-    /** The names of all of them. */
-    public static final Set<String> ALL = Set.of(OPERATOR, REPLICATION, IDENTITY);
+    /** The names of all of them, and of the mover's users. */
+    public static final Set<String> ALL =
+            Set.of(OPERATOR, REPLICATION, IDENTITY, OPERATOR + "-backup", OPERATOR + "-restore", OPERATOR + "-import");
 
     private InternalUsers() {}
 

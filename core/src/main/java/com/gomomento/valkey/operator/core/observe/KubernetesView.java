@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.access.MountedCertificates;
 import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -135,6 +136,16 @@ public record KubernetesView(
     /** Returns a copy with these objects for clients. */
     public KubernetesView withClientObjects(ClientObjects objects) {
         return with(pods, surroundings, details.withClientObjects(Optional.of(objects)));
+    }
+
+    /** Returns a copy with these ValkeyBackups and movers. */
+    public KubernetesView withBackups(BackupView backups) {
+        return with(pods, surroundings, details.withBackups(Optional.of(backups)));
+    }
+
+    /** Returns the cluster's ValkeyBackups and movers; none if the adapter can't read them. */
+    public BackupView backups() {
+        return details.backups().orElse(BackupView.NONE);
     }
 
     /** Returns the objects by which clients find the cluster; none if the adapter can't write them. */

@@ -1,16 +1,20 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Further objects that a cluster owns. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class ViewDetails {
     /** Nothing further. */
-    public static final ViewDetails NONE = new ViewDetails(Optional.empty());
+    public static final ViewDetails NONE = new ViewDetails(Optional.empty(), Optional.empty());
 
     private final Optional<ClientObjects> clientObjects;
+    private final Optional<BackupView> backups;
 
-    private ViewDetails(Optional<ClientObjects> clientObjects) {
+    private ViewDetails(Optional<ClientObjects> clientObjects, Optional<BackupView> backups) {
         this.clientObjects = clientObjects;
+        this.backups = backups;
     }
 
     /** Returns the objects by which clients find the cluster; empty if the adapter can't write such objects. */
@@ -20,21 +24,33 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #clientObjects}. */
     public ViewDetails withClientObjects(Optional<ClientObjects> other) {
-        return new ViewDetails(other);
+        return new ViewDetails(other, backups);
+    }
+
+    /** Returns the cluster's ValkeyBackups and movers; empty if the adapter can't read them. */
+    public Optional<BackupView> backups() {
+        return backups;
+    }
+
+    /** Returns a copy with another {@link #backups}. */
+    public ViewDetails withBackups(Optional<BackupView> other) {
+        return new ViewDetails(clientObjects, other);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ViewDetails that && clientObjects.equals(that.clientObjects);
+        return other instanceof ViewDetails that
+                && clientObjects.equals(that.clientObjects)
+                && backups.equals(that.backups);
     }
 
     @Override
     public int hashCode() {
-        return clientObjects.hashCode();
+        return Objects.hash(clientObjects, backups);
     }
 
     @Override
     public String toString() {
-        return "ViewDetails[clientObjects=" + clientObjects + "]";
+        return "ViewDetails[clientObjects=" + clientObjects + ", backups=" + backups + "]";
     }
 }

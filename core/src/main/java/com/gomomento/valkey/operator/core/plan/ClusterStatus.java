@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -98,6 +99,11 @@ public record ClusterStatus(
     /** Returns which data is gone for good, if this status says so and describes this generation. */
     public Optional<String> loss(long generation) {
         return observedGeneration == generation ? loss() : Optional.empty();
+    }
+
+    /** Returns the restore or import that keeps clients from some shards, if there is one. */
+    public Optional<Fill> unfinishedFill() {
+        return details.fill().filter(Fill::isUnfinished);
     }
 
     /** Returns which nodes were killed lately because they were out of memory, if this status says so. */

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.backup.FillRule;
 import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 import com.gomomento.valkey.operator.core.plan.clients.ConnectionRule;
 import com.gomomento.valkey.operator.core.plan.clients.ExternalServiceRule;
@@ -113,7 +114,8 @@ public final class Planner {
             new StandaloneServicesRule(),
             new ExternalServiceRule(),
             new AnnounceRule(),
-            new ConnectionRule());
+            new ConnectionRule(),
+            new FillRule());
 
     /** Rules that change what runs. They rest while no usable spec is known. */
     private static final Set<Class<? extends Rule>> CHANGES = Set.of(
@@ -281,6 +283,11 @@ public final class Planner {
     }
 
     private static void apply(List<Rule> rules, boolean declared, boolean valid, Situation situation, Draft draft) {
+        draft.fill()
+                .publish(situation
+                        .cluster()
+                        .published()
+                        .flatMap(status -> status.details().fill()));
         boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
         for (Rule rule : rules) {
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.

@@ -1,16 +1,23 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Further fields of the status of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class StatusDetails {
     /** Nothing further. */
-    public static final StatusDetails NONE = new StatusDetails(Optional.empty());
+    public static final StatusDetails NONE = new StatusDetails(Optional.empty(), Optional.empty(), Optional.empty());
 
     private final Optional<ExternalAddress> external;
+    private final Optional<BackupSummary> backup;
+    private final Optional<Fill> fill;
 
-    private StatusDetails(Optional<ExternalAddress> external) {
+    private StatusDetails(Optional<ExternalAddress> external, Optional<BackupSummary> backup, Optional<Fill> fill) {
         this.external = external;
+        this.backup = backup;
+        this.fill = fill;
     }
 
     /** Returns {@code status.external}; empty while no Service can be reached from outside of Kubernetes. */
@@ -20,21 +27,44 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #external}. */
     public StatusDetails withExternal(Optional<ExternalAddress> other) {
-        return new StatusDetails(other);
+        return new StatusDetails(other, backup, fill);
+    }
+
+    /** Returns {@code status.backup}; empty if the cluster has nothing to do with backups. */
+    public Optional<BackupSummary> backup() {
+        return backup;
+    }
+
+    /** Returns a copy with another {@link #backup}. */
+    public StatusDetails withBackup(Optional<BackupSummary> other) {
+        return new StatusDetails(external, other, fill);
+    }
+
+    /** Returns the last restore or import; empty if there was none. */
+    public Optional<Fill> fill() {
+        return fill;
+    }
+
+    /** Returns a copy with another {@link #fill}. */
+    public StatusDetails withFill(Optional<Fill> other) {
+        return new StatusDetails(external, backup, other);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof StatusDetails that && external.equals(that.external);
+        return other instanceof StatusDetails that
+                && external.equals(that.external)
+                && backup.equals(that.backup)
+                && fill.equals(that.fill);
     }
 
     @Override
     public int hashCode() {
-        return external.hashCode();
+        return Objects.hash(external, backup, fill);
     }
 
     @Override
     public String toString() {
-        return "StatusDetails[external=" + external + "]";
+        return "StatusDetails[external=" + external + ", backup=" + backup + ", fill=" + fill + "]";
     }
 }

@@ -129,4 +129,9 @@ public interface KubernetesPort {
     record Present(
             ClusterDeclaration declaration, Catalog catalog, KubernetesView view, Optional<ClusterStatus> published)
             implements Snapshot {}
+
+    /** Returns the means to take and restore backups. Without them, a cluster with {@code spec.bootstrap} is refused. */
+    default Optional<BackupPort> backups() {
+        return Optional.empty();
+    }
 }

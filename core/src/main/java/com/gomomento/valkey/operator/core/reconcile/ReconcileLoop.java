@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
 import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
@@ -10,6 +11,7 @@ import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
@@ -21,13 +23,16 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.adoption.Adoption;
+import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
 import com.gomomento.valkey.operator.core.reconcile.step.Execution;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
+import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
 import com.gomomento.valkey.operator.core.reconcile.step.Results;
 import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
 import com.gomomento.valkey.operator.core.reconcile.step.Targets;
@@ -37,10 +42,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * One step of one cluster: adopt, hand over, observe, elect, keep access, plan, execute, publish. A step never waits for the effect of
+ * One step of one cluster: adopt, hand over, observe, elect, keep access, plan, execute, publish, move data. A step never waits for the effect of
  * an action. The next step looks again at what is not finished.
  *
  * <p>Safe to run twice at the same time, also by two processes: every action is idempotent and guarded. A step may be cut off
@@ -110,6 +116,7 @@ public final class ReconcileLoop {
         }
         return switch (kubernetes.observe(key)) {
             case KubernetesPort.Gone ignored -> {
+                kubernetes.backups().ifPresent(port -> BackupStep.withoutCluster(port, key, journal));
                 OpenConnections.closeAll(valkey, key);
                 yield new Outcome(Ledger.EMPTY, Duration.ZERO, true);
             }
@@ -135,6 +142,14 @@ public final class ReconcileLoop {
                         "this program supports neither spec.mode Standalone nor spec.external",
                         ledger,
                         now);
+            case KubernetesPort.Present present
+            when !canFill(present.declaration()) ->
+                halt(
+                        present.declaration(),
+                        present.published(),
+                        "this program supports neither spec.backup nor spec.bootstrap",
+                        ledger,
+                        now);
             case KubernetesPort.Present present ->
                 step(present, ledger.of(present.declaration().uid(), now), now, clock);
         };
@@ -147,6 +162,12 @@ public final class ReconcileLoop {
         return reach.isStandalone()
                 ? hasServices && valkey.standalone().isPresent()
                 : hasServices || reach.external().isEmpty();
+    }
+
+    private boolean canFill(ClusterDeclaration cluster) {
+        return (kubernetes.backups().isPresent() && valkey.users().isPresent())
+                || (cluster.details().backup().isEmpty()
+                        && cluster.details().bootstrap().isEmpty());
     }
 
     private Outcome halt(
@@ -177,7 +198,8 @@ public final class ReconcileLoop {
         if (!lossFirst) {
             publish(cluster.declaration(), cluster.published(), plan);
         }
-        return outcome;
+        // Retention must not act before the status has the time of a loss.
+        return lossFirst ? outcome : step.moveData(plan, observation, outcome);
     }
 
     /** Returns when to step again while the cluster is being adopted from v0.6, or given back. Empty if it is the planner's. */
@@ -256,6 +278,30 @@ public final class ReconcileLoop {
             // The reports have grown older while users and certificates were kept.
             plannedAt = context.now().minus(spentOnAccess);
             return plan;
+        }
+
+        Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
+            Ledger after = outcome.ledger();
+            List<BackupAction> actions = cluster.published()
+                    .map(status -> BackupPlanner.actions(cluster.declaration(), observation, status, plan, after, now))
+                    .orElse(List.of());
+            if (actions.isEmpty()) {
+                return outcome;
+            }
+            Map<String, ActionResult> results = BackupStep.run(
+                    context,
+                    kubernetes.backups().orElseThrow(),
+                    cluster.declaration(),
+                    new ChangeGate(kubernetes, cluster),
+                    actions,
+                    after);
+            return new Outcome(
+                    after.withResults(
+                            Refusals.next(after.refusals(), results, context.now()),
+                            after.pending(),
+                            after.directives()),
+                    Results.requeue(results.values(), outcome.requeueAfter()),
+                    false);
         }
 
         Outcome execute(Plan plan, Observation observation, boolean allowed) {

@@ -140,13 +140,13 @@ public final class Admission {
     private Optional<String> wantedBy(Cached<?> object) {
         return object.owner()
                 .filter(owner -> switch (kind) {
-                    case POD, NODE, ENDPOINT_SLICE -> true;
+                    case POD, NODE, MOVER, ENDPOINT_SLICE -> true;
                     case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
                         Observer.reads(
                                         kind,
                                         Mirror.key(new ObjectName(object.name().namespace(), owner.name())))
                                 .contains(object.name());
-                    case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
+                    case CLUSTER, BACKUP, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
                 })
                 .map(Cached.Owner::uid);
     }

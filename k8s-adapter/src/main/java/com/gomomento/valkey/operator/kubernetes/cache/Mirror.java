@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.References;
@@ -13,6 +15,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.LabelSelector;
+import com.gomomento.valkey.operator.kubernetes.objects.MoverReader;
 import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.List;
@@ -38,6 +41,8 @@ public final class Mirror {
     final KindCache<Catalog.Entry<Catalog.Image>> images;
     final KindCache<Catalog.Entry<Catalog.AccessRole>> roles;
     public final KindCache<Decoded<PodView>> pods;
+    public final KindCache<Decoded<Backup>> backups;
+    public final KindCache<Optional<Mover>> movers;
     final KindCache<Readers.ServiceSeen> services;
     final KindCache<Optional<ClientManifests.Read>> slices;
     public final KindCache<Readers.ConfigMapSeen> configMaps;
@@ -62,6 +67,8 @@ public final class Mirror {
         images = cache(ResourceKind.IMAGE, Readers::image);
         roles = cache(ResourceKind.ROLE, Readers::role);
         pods = cache(ResourceKind.POD, Readers::pod);
+        backups = cache(ResourceKind.BACKUP, Readers::backup);
+        movers = cache(ResourceKind.MOVER, MoverReader::read);
         services = cache(ResourceKind.SERVICE, Readers::service);
         slices = cache(ResourceKind.ENDPOINT_SLICE, ClientManifests::slice);
         configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
@@ -142,6 +149,8 @@ public final class Mirror {
             case IMAGE -> images;
             case ROLE -> roles;
             case POD -> pods;
+            case BACKUP -> backups;
+            case MOVER -> movers;
             case SERVICE -> services;
             case ENDPOINT_SLICE -> slices;
             case CONFIG_MAP -> configMaps;
@@ -179,10 +188,18 @@ public final class Mirror {
         return new ClusterKey(name.namespace(), name.name());
     }
 
-    public static Optional<ClusterDeclaration> readable(Decoded<ClusterDeclaration> decoded) {
+    /** Returns the ValkeyBackups that name this cluster. */
+    public List<Backup> backupsOf(ClusterKey key) {
+        return backups.in(key.namespace()).stream()
+                .flatMap(backup -> readable(backup.value()).stream())
+                .filter(backup -> backup.clusterRef().equals(key.name()))
+                .toList();
+    }
+
+    public static <T> Optional<T> readable(Decoded<T> decoded) {
         return switch (decoded) {
-            case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration value) -> Optional.of(value);
-            case Decoded.Unusable<ClusterDeclaration> _ -> Optional.empty();
+            case Decoded.Usable<T>(T value) -> Optional.of(value);
+            case Decoded.Unusable<T> _ -> Optional.empty();
         };
     }
 

@@ -144,7 +144,8 @@ public final class Observer {
             case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
             case SECRET ->
                 List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
-            case CLUSTER, NODE, POD, ENDPOINT_SLICE, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> List.of();
+            case CLUSTER, NODE, POD, MOVER, BACKUP, ENDPOINT_SLICE, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE ->
+                List.of();
         };
     }
 

@@ -11,7 +11,9 @@ public enum ResourceKind {
     CONFIG(ValkeyKind.CONFIG),
     IMAGE(ValkeyKind.IMAGE),
     ROLE(ValkeyKind.ROLE),
+    BACKUP(ValkeyKind.BACKUP),
     POD("Pod", "", "v1", "pods"),
+    MOVER("Pod", "", "v1", "pods"),
     SERVICE("Service", "", "v1", "services"),
     ENDPOINT_SLICE("EndpointSlice", "discovery.k8s.io", "v1", "endpointslices"),
     CONFIG_MAP("ConfigMap", "", "v1", "configmaps"),
@@ -22,6 +24,9 @@ public enum ResourceKind {
 
     /** The label that says who writes an EndpointSlice. */
     public static final String SLICE_MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
+
+    /** The label of a mover's pod, which says what it is for. Such a pod lacks the labels of members. */
+    public static final String MOVER_LABEL = Markers.PREFIX + "mover";
 
     private final String kind;
     private final String group;
@@ -60,6 +65,9 @@ public enum ResourceKind {
 
     /** The label that watched objects must have. Empty if all objects are watched. */
     public Optional<String> labelSelector() {
+        if (this == MOVER) {
+            return Optional.of(MOVER_LABEL);
+        }
         if (this == ENDPOINT_SLICE) {
             // Kubernetes copies the usual label from the headless Service to the EndpointSlices that it makes.
             return Optional.of(SLICE_MANAGED_BY + "=" + ValkeyKind.GROUP);

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -60,6 +61,16 @@ public final class Names {
     /** Users tend to call their own Secret {@code {cluster}-exporter}. */
     public static ObjectName exporterLogin(ClusterKey key) {
         return new ObjectName(key.namespace(), key.name() + "-exporter-mounted");
+    }
+
+    /** The pod that moves data. */
+    public static ObjectName mover(ClusterKey key, MoverUser user) {
+        return new ObjectName(key.namespace(), key.name() + "-" + user.purpose());
+    }
+
+    /** The Secret with that pod's password. Users tend to call their own Secret {@code {cluster}-backup}. */
+    public static ObjectName moverLogin(ClusterKey key, MoverUser user) {
+        return new ObjectName(key.namespace(), mover(key, user).name() + "-mounted");
     }
 
     /** The keys that the operator's Secret with this name must have. Empty for other Secrets. */

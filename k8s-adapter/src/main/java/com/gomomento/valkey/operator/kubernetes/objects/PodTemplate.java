@@ -62,7 +62,7 @@ public final class PodTemplate {
     static final Map<String, Object> TLS_MOUNT = Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true);
 
     private static final String ISTIO = "sidecar.istio.io/inject";
-    private static final int READABLE_BY_GROUP = 0440;
+    static final int READABLE_BY_GROUP = 0440;
 
     private PodTemplate() {}
 
@@ -97,17 +97,21 @@ public final class PodTemplate {
         }
         SortedMap<String, String> labels = new TreeMap<>(options.labels());
         labels.putAll(member.labels());
-        // The operator is outside of any mesh, and could not reach members in a strict one. Users may opt in.
         SortedMap<String, String> annotations = member.annotations();
-        annotations.putIfAbsent("linkerd.io/inject", "disabled");
-        if (!annotations.containsKey(ISTIO)) {
-            labels.putIfAbsent(ISTIO, "false");
-        }
+        keepOutOfMeshes(labels, annotations);
         Map<String, Object> pod =
                 OwnedObjects.object(ResourceKind.POD, owner, Names.member(key, member.name()), Map.of("spec", spec));
         OwnedObjects.withLabels(pod, labels);
         OwnedObjects.metadata(pod).put("annotations", annotations);
         return pod;
+    }
+
+    /** The operator is outside of any mesh, and could not reach members in a strict one. Users may opt in. */
+    static void keepOutOfMeshes(Map<String, String> labels, Map<String, String> annotations) {
+        annotations.putIfAbsent("linkerd.io/inject", "disabled");
+        if (!annotations.containsKey(ISTIO)) {
+            labels.putIfAbsent(ISTIO, "false");
+        }
     }
 
     private static Map<String, Object> spec(ClusterKey key, CreateMember member) {
@@ -222,7 +226,7 @@ public final class PodTemplate {
         return Map.of("requests", amounts, "limits", amounts);
     }
 
-    private static Map<String, Object> podSecurity(boolean fixedIds) {
+    static Map<String, Object> podSecurity(boolean fixedIds) {
         Map<String, Object> security =
                 new TreeMap<>(Map.of("runAsNonRoot", true, "seccompProfile", Map.of("type", "RuntimeDefault")));
         if (fixedIds) {
@@ -272,7 +276,7 @@ public final class PodTemplate {
                 List.of(Map.of("path", ServerConfig.DIRECTIVES_FILE, "fieldRef", annotation)));
     }
 
-    private static Map<String, Object> toleration(Toleration toleration) {
+    static Map<String, Object> toleration(Toleration toleration) {
         SortedMap<String, Object> fields = new TreeMap<>();
         toleration.key().ifPresent(value -> fields.put("key", value));
         toleration.operator().ifPresent(value -> fields.put("operator", value));

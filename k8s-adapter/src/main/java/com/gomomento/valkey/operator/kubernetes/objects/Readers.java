@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.access.MountedCertificates;
 import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
@@ -145,8 +146,17 @@ public final class Readers {
                         .toArray(String[]::new));
             case POD, NODE -> object.tooLarge("");
             case SECRET -> object.tooLarge("data.");
-            case CONFIG, IMAGE, ROLE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, DISRUPTION_BUDGET, OTHER_BUDGET, MACHINE ->
-                Optional.empty();
+            case CONFIG,
+                    IMAGE,
+                    ROLE,
+                    BACKUP,
+                    MOVER,
+                    SERVICE,
+                    ENDPOINT_SLICE,
+                    CONFIG_MAP,
+                    DISRUPTION_BUDGET,
+                    OTHER_BUDGET,
+                    MACHINE -> Optional.empty();
         };
         return field.map(sentence -> kind.kind() + " " + object.objectName().name() + ": " + sentence);
     }
@@ -181,6 +191,11 @@ public final class Readers {
 
     public static Catalog.Entry<Catalog.AccessRole> role(KubeObject object) {
         return entry(object, ResourceDecoder::role);
+    }
+
+    /** Reads a ValkeyBackup. */
+    public static Decoded<Backup> backup(KubeObject object) {
+        return ResourceDecoder.backup(resource(object));
     }
 
     public static ConfigMapSeen configMap(KubeObject object) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,16 @@ final class Fields {
             texts.add(asText(at(name) + "[" + texts.size() + "]", element));
         }
         return texts;
+    }
+
+    /** The whole numbers in the list {@code name}. */
+    List<Integer> integers(String name) {
+        List<Integer> numbers = new ArrayList<>();
+        for (Object element : list(name)) {
+            String indexed = name + "[" + numbers.size() + "]";
+            numbers.add(new Fields(path, Collections.singletonMap(indexed, element)).requiredInteger(indexed));
+        }
+        return numbers;
     }
 
     /** The text in {@code name}. An empty text counts as missing. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
@@ -74,6 +75,11 @@ public final class ResourceDecoder {
         };
     }
 
+    /** Reads a ValkeyBackup. */
+    public static Decoded<Backup> backup(CustomObject resource) {
+        return read(resource, BackupDecoder::backup);
+    }
+
     /** Reads a ValkeyConfig. */
     public static Catalog.Entry<Catalog.Config> config(CustomObject resource) {
         return entry(read(resource, (_, root) -> readConfig(root.object("spec"))));
@@ -139,7 +145,10 @@ public final class ResourceDecoder {
                 Endpoint.PLAIN.dnsDomain(),
                 new TreeMap<>(),
                 PodFields.options(spec),
-                DeclarationDetails.NONE.withReach(ReachFields.of(spec)));
+                DeclarationDetails.NONE
+                        .withReach(ReachFields.of(spec))
+                        .withBackup(BackupFields.backup(spec))
+                        .withBootstrap(BackupFields.bootstrap(spec)));
     }
 
     /**
@@ -205,7 +214,10 @@ public final class ResourceDecoder {
                 status.integer("slotsAssigned").orElse(0),
                 status.text("version"),
                 status.text("endpoint").orElse(""),
-                StatusDetails.NONE.withExternal(ReachFields.address(status))));
+                StatusDetails.NONE
+                        .withExternal(ReachFields.address(status))
+                        .withBackup(BackupDecoder.summary(status))
+                        .withFill(BackupDecoder.fill(status))));
     }
 
     private static ClusterStatus.Condition readCondition(Fields condition) {

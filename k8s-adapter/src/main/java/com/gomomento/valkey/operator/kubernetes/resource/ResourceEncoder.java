@@ -64,6 +64,7 @@ public final class ResourceEncoder {
                                 outside.endpoint(),
                                 "dnsRecord",
                                 outside.dnsRecord())));
+        BackupEncoder.addTo(json, status.details());
         json.put("selector", selector(current));
         return json;
     }

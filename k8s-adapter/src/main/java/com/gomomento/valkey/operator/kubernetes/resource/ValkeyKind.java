@@ -11,15 +11,17 @@ public enum ValkeyKind {
     /** An image, resources and server directives that clusters share; cluster-scoped. */
     CONFIG("ValkeyConfig", "valkeyconfigs", false),
     /** Permissions that ACL users refer to; cluster-scoped. */
-    ROLE("ValkeyRole", "valkeyroles", false);
+    ROLE("ValkeyRole", "valkeyroles", false),
+    /** One backup of a cluster; namespaced. */
+    BACKUP("ValkeyBackup", "valkeybackups", true);
 
-    /** The API group of all five kinds. */
+    /** The API group of all kinds. */
     public static final String GROUP = "valkey.gomomento.com";
 
     /** The only version. */
     public static final String VERSION = "v1alpha1";
 
-    /** The {@code apiVersion} of all five kinds. */
+    /** The {@code apiVersion} of all kinds. */
     public static final String API_VERSION = GROUP + "/" + VERSION;
 
     private final String kind;

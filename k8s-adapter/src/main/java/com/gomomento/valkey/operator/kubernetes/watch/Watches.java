@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.watch;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -72,6 +73,11 @@ public final class Watches implements AutoCloseable {
         return ready.getCount() == 0;
     }
 
+    /** True once this kind has been listed. */
+    public boolean hasListed(ResourceKind kind) {
+        return Objects.requireNonNull(watches.get(kind)).synced().getCount() == 0;
+    }
+
     public boolean awaitSynced(Duration patience) throws InterruptedException {
         return ready.await(patience.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -116,9 +122,9 @@ public final class Watches implements AutoCloseable {
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
         Optional<ResourceKind> first = switch (kind) {
             case POD -> Optional.of(ResourceKind.NODE);
-            case NODE, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->
+            case NODE, MOVER, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->
                 Optional.of(ResourceKind.CLUSTER);
-            case CLUSTER, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
+            case CLUSTER, BACKUP, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
         };
         try {
             if (first.isPresent()) {
@@ -142,17 +148,31 @@ public final class Watches implements AutoCloseable {
         }
         ready.countDown();
         mirror.clusterKeys().forEach(key -> wake(key, OBJECT_UPDATED));
+        mirror.backups.all().stream()
+                .filter(Watches::isUnfinished)
+                .forEach(backup -> wakeClusterOf(backup, OBJECT_UPDATED));
         recount.run();
+    }
+
+    private static boolean isUnfinished(Cached<Decoded<Backup>> backup) {
+        return Mirror.readable(backup.value()).filter(Backup::isUnfinished).isPresent();
+    }
+
+    /** A cluster that does not exist is woken, too, so that its ValkeyBackup is told so. */
+    private void wakeClusterOf(Cached<?> object, String reason) {
+        if (object.value() instanceof Decoded.Usable<?>(Backup backup)) {
+            wake(new ClusterKey(object.name().namespace(), backup.clusterRef()), reason);
+        }
     }
 
     private void wakeNamespace(String namespace) {
         mirror.clusters.in(namespace).forEach(cluster -> wake(Mirror.key(cluster.name()), OBJECT_UPDATED));
     }
 
-    /** Does without Nodes and EndpointSlices if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
+    /** Does without Nodes, EndpointSlices and ValkeyBackups if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
     private static void awaitList(ResourceKind kind, KindWatch<?> watch) throws InterruptedException {
         while (!watch.synced().await(100, TimeUnit.MILLISECONDS)) {
-            if ((kind == ResourceKind.MACHINE || kind == ResourceKind.ENDPOINT_SLICE)
+            if ((kind == ResourceKind.MACHINE || kind == ResourceKind.ENDPOINT_SLICE || kind == ResourceKind.BACKUP)
                     && watch.health().trouble().isPresent()) {
                 return;
             }
@@ -175,7 +195,8 @@ public final class Watches implements AutoCloseable {
             case MACHINE -> mirror.tenantsOf(name.name()).forEach(key -> wake(key, related));
             case OTHER_BUDGET ->
                 mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
-            case NODE, POD, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
+            case BACKUP -> change.after().or(change::before).ifPresent(backup -> wakeClusterOf(backup, related));
+            case NODE, POD, MOVER, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> {
                 Optional<Cached.Owner> before = change.before().flatMap(Cached::owner);
                 Optional<Cached.Owner> after = change.after().flatMap(Cached::owner);
                 before.ifPresent(owner -> wake(new ClusterKey(name.namespace(), owner.name()), related));
@@ -185,7 +206,7 @@ public final class Watches implements AutoCloseable {
         }
     }
 
-    private void wake(ClusterKey key, String reason) {
+    void wake(ClusterKey key, String reason) {
         try {
             listener.wake(key, reason);
         } catch (RuntimeException e) {

@@ -182,7 +182,7 @@ public final class OwnedWriter {
 
     /**
      * Reads an object directly from the API server and updates the mirror. Objects without an owner are not stored,
-     * except ValkeyClusters.
+     * except ValkeyClusters and ValkeyBackups.
      */
     public Answer fetch(ResourceKind kind, ObjectName name) {
         Optional<String> known = mirror.of(kind).get(name).map(Cached::uid);
@@ -192,7 +192,9 @@ public final class OwnedWriter {
         }
         if (answer instanceof Answer.Reply reply
                 && reply.successful()
-                && (kind == ResourceKind.CLUSTER || Cached.owner(reply.body()).isPresent())) {
+                && (kind == ResourceKind.CLUSTER
+                        || kind == ResourceKind.BACKUP
+                        || Cached.owner(reply.body()).isPresent())) {
             mirror.of(kind).seen(reply.body(), System.nanoTime());
         }
         return answer;

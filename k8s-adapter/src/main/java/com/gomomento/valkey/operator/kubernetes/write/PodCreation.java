@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Creates the Pod of one member, and before it the Secret from which its exporter reads the password. */
 final class PodCreation {
@@ -65,10 +66,16 @@ final class PodCreation {
 
     private static Creation pod(OwnedWriter writer, ClusterDeclaration owner, CreateMember member, boolean logsIn) {
         ObjectName name = Names.member(owner.key(), member.name());
-        Creation creation = writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, true, logsIn));
+        return withAllowedIds(fixedIds ->
+                writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, fixedIds, logsIn)));
+    }
+
+    /** Creates a pod with the operator's user and group. If an admission policy refuses them, the platform chooses. */
+    static Creation withAllowedIds(Function<Boolean, Creation> create) {
+        Creation creation = create.apply(true);
         if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
                 && PodTemplate.IDS.stream().anyMatch(words::contains)) {
-            return writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, false, logsIn));
+            return create.apply(false);
         }
         return creation;
     }

@@ -3,6 +3,10 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.OwnedDirectives;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
@@ -14,6 +18,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ExternalAddress;
@@ -25,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +55,7 @@ class SchemaTest {
             "status.targetSpec",
             "status.nextSteps",
             "status.selector",
+            "status.location",
             "status.conditions[0].lastTransitionTime",
             "status.conditions[0].observedGeneration",
             "status.utilization.");
@@ -72,8 +79,26 @@ class SchemaTest {
             16384,
             Optional.of("9.1.2"),
             "a.b.svc.cluster.local:6379",
-            StatusDetails.NONE.withExternal(Optional.of(
-                    new ExternalAddress("203.0.113.7", "a.example.com:32000", "*.example.com A 203.0.113.7"))));
+            StatusDetails.NONE
+                    .withExternal(Optional.of(
+                            new ExternalAddress("203.0.113.7", "a.example.com:32000", "*.example.com A 203.0.113.7")))
+                    .withBackup(Optional.of(new BackupSummary(
+                            Optional.of(Instant.EPOCH),
+                            Optional.of("nightly"),
+                            Optional.of(Instant.EPOCH),
+                            Optional.of(Instant.EPOCH))))
+                    .withFill(Optional.of(fill(MoverUser.RESTORE))));
+
+    private static Fill fill(MoverUser user) {
+        return new Fill(
+                user,
+                Optional.of(new Fill.Lost(SlotSet.share(0, 3).plus(SlotSet.of(9000)), List.of(new ShardId(0)))),
+                Fill.State.RUNNING,
+                "restoring",
+                Optional.of("nightly"),
+                new Fill.Attempt(2, "abc", 1, Optional.of(Instant.EPOCH)),
+                new MoverReport.Progress(1, 2, 3, 4, 5, Optional.of(Instant.EPOCH)));
+    }
 
     @Test
     void hasOneFileAKind() throws IOException {
@@ -105,6 +130,7 @@ class SchemaTest {
         "IMAGE, 'Repository, Tag, Version, Age', 'Digest'",
         "CONFIG, 'Base, Image, CPU, Memory, Age', ''",
         "ROLE, 'Age', ''",
+        "BACKUP, 'Cluster, State, Keys, Bytes, Age', 'Taken, Location, Message'",
     })
     void printsTheseColumns(ValkeyKind kind, String always, String wide) {
         assertThat(columns(kind, 0)).isEqualTo(always);
@@ -203,6 +229,9 @@ class SchemaTest {
                 STATUS, full(Schema.of(ValkeyKind.CLUSTER)), Instant.parse("2026-11-30T12:00:00Z"));
         cluster.putAll(ResourceEncoder.formed(Instant.EPOCH));
         cluster.put("nextSteps", List.of("wait"));
+        Map<String, Object> importing = new HashMap<>();
+        BackupEncoder.addTo(importing, StatusDetails.NONE.withFill(Optional.of(fill(MoverUser.IMPORT))));
+        cluster.put("import", importing.get("import"));
         cluster.putAll(ResourceEncoder.scale(Optional.of(new Scale(1, Optional.of(Instant.EPOCH)))));
         Map<String, Object> node = ResourceEncoder.nodeStatus(new NodeRecord.Status(
                 Lifecycle.ACTIVE,
@@ -236,6 +265,15 @@ class SchemaTest {
         for (String section : schema.sections()) {
             content.put(section, schema.example(section));
         }
+        for (String fill : List.of("restore", "import")) {
+            if (content.get("status") instanceof Map<?, ?> status && status.get(fill) instanceof Map<?, ?> fields) {
+                Map<Object, Object> readable = new HashMap<>(fields);
+                readable.put("slots", "0-99");
+                Map<Object, Object> whole = new HashMap<>(status);
+                whole.put(fill, readable);
+                content.put("status", whole);
+            }
+        }
         return new CustomObject("b", "a", "u", 1, false, content);
     }
 
@@ -253,6 +291,7 @@ class SchemaTest {
                         : node;
             }
             case CONFIG -> sentence(ResourceDecoder.config(resource));
+            case BACKUP -> sentence(ResourceDecoder.backup(resource));
             case ROLE -> sentence(ResourceDecoder.role(resource));
             case IMAGE -> sentence(ResourceDecoder.image(resource));
         };

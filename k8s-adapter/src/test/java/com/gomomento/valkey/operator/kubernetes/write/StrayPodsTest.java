@@ -135,7 +135,8 @@ class StrayPodsTest {
             if (path.endsWith("/" + NAME.name())) {
                 (exchange.getRequestMethod().equals("PATCH") ? patches : looks).incrementAndGet();
                 onePod.answer(exchange);
-            } else if (!path.equals(ResourceKind.POD.path())) {
+            } else if (!path.equals(ResourceKind.POD.path())
+                    || exchange.getRequestURI().getQuery().contains(ResourceKind.MOVER_LABEL)) {
                 others(exchange);
             } else if (!isWatch(exchange)) {
                 json(exchange, 200, lists.incrementAndGet() == 1 ? list(5, listed) : list(50));

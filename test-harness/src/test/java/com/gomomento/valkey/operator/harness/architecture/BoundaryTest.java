@@ -109,7 +109,7 @@ class BoundaryTest {
 
     /** The rooms that hold rules. They stand side by side on top of {@link #FLOORS}. */
     private static final List<String> RULE_ROOMS =
-            List.of("pods", "primaries", "peers", "slots", "resources", "config", "clients", "status");
+            List.of("pods", "primaries", "peers", "slots", "resources", "config", "clients", "backup", "status");
 
     @ArchTest
     static final ArchRule PLANNER_ROOMS_USE_ONLY_WHAT_IS_BELOW_THEM = classes()
@@ -119,6 +119,8 @@ class BoundaryTest {
             .doNotHaveSimpleName("Planner")
             .and()
             .doNotHaveSimpleName("NextLedger")
+            .and()
+            .doNotHaveSimpleName("BackupPlanner")
             .should(useOnlyLowerRooms());
 
     @ArchTest
@@ -131,7 +133,10 @@ class BoundaryTest {
 
     @ArchTest
     static final ArchRule LOOP_ROOMS_USE_ONLY_STEP = rooms(
-            "core.reconcile", List.of("step"), List.of("access", "rescue", "adoption", "load", "standalone"), Set.of());
+            "core.reconcile",
+            List.of("step"),
+            List.of("access", "rescue", "adoption", "load", "standalone", "backup"),
+            Set.of());
 
     @ArchTest
     static final ArchRule KUBERNETES_ROOMS_USE_ONLY_EARLIER_ONES = rooms(

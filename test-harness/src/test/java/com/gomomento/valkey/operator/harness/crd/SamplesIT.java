@@ -110,7 +110,7 @@ class SamplesIT {
                 case IMAGE -> images.put(name, ResourceDecoder.image(CustomResourceApi.customObject(stored)));
                 case ROLE -> roles.put(name, ResourceDecoder.role(CustomResourceApi.customObject(stored)));
                 case CLUSTER -> clusters.add(declaration(stored));
-                case NODE -> throw new AssertionError("a sample is never a ValkeyNode");
+                case NODE, BACKUP -> throw new AssertionError("a sample is never a ValkeyNode");
             }
         }
         assertThat(clusters).hasSize(1);

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -54,7 +55,9 @@ public final class FollowRule implements Rule {
                         && situation.believedSlots(member.liveId()).isEmpty()
                         && !member.follows().equals(Optional.of(lead.liveId()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
-                    Optional<String> obstacle = obstacle(member, lead, situation);
+                    Optional<String> obstacle = Filling.mayFollow(member, situation)
+                            ? obstacle(member, lead, situation)
+                            : Optional.of("it is closed to clients");
                     draft.because(
                             Reason.Kind.PROGRESS,
                             "pod " + member.name() + " becomes a replica of " + lead.name(),

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.util.List;
@@ -103,7 +104,7 @@ public final class LostShardRule implements Rule {
         }
         String last = dead.map(member -> " with pod " + member.name()).orElse("");
         String sentence = "every copy of " + place(id, dead) + " was lost" + last + ": the data of " + slots.size()
-                + " slots is gone, and they come back empty";
+                + " slots is gone" + Filling.ifEmpty(", and they come back empty", situation);
         draft.because(Reason.Kind.UNSERVED, sentence);
         draft.giveUp(slots);
         String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Crowding;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,7 +29,9 @@ public final class MoveApartRule implements Rule {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        if (!situation.formed() || !draft.reasons().isEmpty()) {
+        if (!situation.formed()
+                || !draft.reasons().isEmpty()
+                || Filling.holdsChanges(situation).isPresent()) {
             return;
         }
         Optional<Crowding.Move> move = new Crowding(situation).move();

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -65,7 +66,11 @@ public final class RollRule implements Rule {
             draft.waitUntil(replacing.get().replaced().getFirst().name() + " has been replaced");
             return;
         }
-        Optional<String> obstacle = obstacle(situation, draft).or(() -> replaceNext(situation, draft));
+        // A drain has a deadline, so it does not wait for a mover.
+        Optional<String> obstacle = Filling.holdsChanges(situation)
+                .filter(_ -> drain(outdated, situation).isEmpty())
+                .or(() -> obstacle(situation, draft))
+                .or(() -> replaceNext(situation, draft));
         draft.progress(
                 Draft.Rank.OPERATION, progress + (obstacle.isPresent() ? "; the next pod is replaced" : ""), obstacle);
     }

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Crowding;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.ArrayDeque;
@@ -33,7 +34,8 @@ public final class SpreadRule implements Rule {
     public void apply(Situation situation, Draft draft) {
         if (!situation.formed()
                 || !draft.reasons().isEmpty()
-                || !draft.actions().isEmpty()) {
+                || !draft.actions().isEmpty()
+                || Filling.holdsChanges(situation).isPresent()) {
             return;
         }
         Crowding crowding = new Crowding(situation);

@@ -54,16 +54,17 @@ final class MemberSize {
      * whether the operator has to take it back.
      *
      * @param made what the pod was made with
+     * @param needed the memory in bytes that the copy may take
      * @return false if the server has enough without it
      */
-    boolean makeRoom(Resources made) {
+    boolean makeRoom(Resources made, long needed) {
         long noted = CopyRoom.noted(pod);
         // A pod that is not of the spec may note the memory of the spec, which the copy does not need.
         if ((noted == 0 || !situation.inputs().hasCurrentTemplate(member))
-                && CopyRoom.needed(member, situation) <= sizing.asked().memoryBytes()) {
+                && needed <= sizing.asked().memoryBytes()) {
             return noted > 0;
         }
-        long wanted = CopyRoom.generous(member, situation);
+        long wanted = CopyRoom.generous(needed, member);
         long step = Math.max(
                 1, ShardMemory.limits(member, situation).orElseThrow().own().memoryBytes() / STEPS);
         long memory = Math.max(noted, (wanted + step - 1) / step * step);

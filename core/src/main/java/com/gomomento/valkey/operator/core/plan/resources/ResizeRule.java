@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.resources;
 
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -14,10 +15,12 @@ import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Gap: a server may use more or less CPU and memory than it should.
@@ -57,13 +60,20 @@ public final class ResizeRule implements Rule {
                             "resizing pods in place, " + (pods - changing.size()) + " of " + pods + " done"));
         }
         boolean fits = declared && lack.isEmpty();
+        Set<NodeName> backedUp = Snapshots.sources(situation);
         for (Member member : situation.live()) {
             Optional<PodView> pod = member.pod().filter(view -> !view.terminating());
             if (pod.isEmpty() && CopyRoom.isCopied(member, situation) && CopyRoom.isLacking(member, situation)) {
                 tellLack(member, Optional.of("it was deleted"), situation, draft);
             }
             if (pod.isPresent() && !(fits && setsMaxmemory(member, pod.get(), situation, draft))) {
-                apply(member, pod.get(), fits && changing.contains(member), situation, draft);
+                apply(
+                        member,
+                        pod.get(),
+                        fits && changing.contains(member),
+                        backedUp.contains(member.name()),
+                        situation,
+                        draft);
             }
         }
     }
@@ -101,7 +111,8 @@ public final class ResizeRule implements Rule {
                 && ShardMemory.limits(member, situation).isPresent();
     }
 
-    private static void apply(Member member, PodView pod, boolean changes, Situation situation, Draft draft) {
+    private static void apply(
+            Member member, PodView pod, boolean changes, boolean backedUp, Situation situation, Draft draft) {
         boolean copied = CopyRoom.isCopied(member, situation) || draft.isCopySource(member);
         if (copied && CopyRoom.isLacking(member, situation)) {
             tellLack(member, MemberSize.refusalOfRoom(pod, situation), situation, draft);
@@ -121,7 +132,11 @@ public final class ResizeRule implements Rule {
             return;
         }
         MemberSize size = new MemberSize(member, pod, pod.sizing().get(), situation, draft);
-        if (copied && size.makeRoom(made.get())) {
+        if (copied && size.makeRoom(made.get(), CopyRoom.needed(member, situation))) {
+            return;
+        }
+        // A backup may be waiting for just this change.
+        if (backedUp && !changes && size.makeRoom(made.get(), CopyRoom.neededForBackup(member, situation))) {
             return;
         }
         if (changes) {

@@ -46,6 +46,7 @@ public final class Draft {
     private final Set<NodeName> copySources = new HashSet<>();
     private final Set<NodeName> keptEmpty = new HashSet<>();
     private final Attribution attribution = new Attribution("Planner");
+    private final FillDraft fill = new FillDraft();
     private SlotSet givenUp = SlotSet.EMPTY;
     private OptionalInt slotsToMove = OptionalInt.empty();
     private Optional<String> flowing = Optional.empty();
@@ -200,6 +201,10 @@ public final class Draft {
 
     public SlotSet givenUp() {
         return givenUp;
+    }
+
+    public FillDraft fill() {
+        return fill;
     }
 
     /** Notes how many slots are still to move, 1 or more. */

@@ -21,6 +21,9 @@ public final class CopyRoom {
     /** How many small commands a server answers in a second with a thousandth of a CPU. */
     private static final long COMMANDS_A_MILLI_CPU = 100;
 
+    /** A snapshot for a backup lasts as long as its upload. This is the speed that is assumed for it. */
+    private static final long UPLOADED_A_SECOND = 50 << 20;
+
     private CopyRoom() {}
 
     /** True if a member may run out of memory while it is copied, as far as is known. */
@@ -31,7 +34,7 @@ public final class CopyRoom {
     /** True if a member has enough memory to be copied even under a higher load. */
     public static boolean isAmple(Member source, Situation situation) {
         OptionalLong limit = limit(source, situation);
-        return limit.isEmpty() || generous(source, situation) <= limit.getAsLong();
+        return limit.isEmpty() || generous(needed(source, situation), source) <= limit.getAsLong();
     }
 
     /** True if a primary may run out of memory while this much of its data moves to another shard. */
@@ -41,8 +44,17 @@ public final class CopyRoom {
     }
 
     private static long needed(long copiedBytes, Member source, Situation situation) {
+        return neededFor(MemoryBudget.copySeconds(copiedBytes, cpu(source, situation)), source, situation);
+    }
+
+    /** Returns the memory in bytes that the container of a live member may need while a backup reads it. */
+    public static long neededForBackup(Member source, Situation situation) {
+        return neededFor(
+                Math.max(seconds(source, situation), (double) held(source) / UPLOADED_A_SECOND), source, situation);
+    }
+
+    private static long neededFor(double seconds, Member source, Situation situation) {
         Reachable answer = source.answer().orElseThrow();
-        double seconds = MemoryBudget.copySeconds(copiedBytes, cpu(source, situation));
         long written = (long) (seconds * answer.load().bytesPerSecond());
         // A server that is not full yet also keeps what is written.
         long free = Math.max(0, answer.memory().maxBytes() - answer.memory().usedBytes());
@@ -69,8 +81,7 @@ public final class CopyRoom {
     }
 
     /** Returns the memory in bytes to ask for: twice as much beyond what the member holds now, because load may grow. */
-    public static long generous(Member source, Situation situation) {
-        long needed = needed(source, situation);
+    public static long generous(long needed, Member source) {
         long held = source.answer().orElseThrow().memory().residentBytes();
         return needed + Math.max(0, needed - held);
     }

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -75,12 +76,17 @@ public final class ClaimRule implements Rule {
                 draft.waitUntil("surplus pods are gone");
                 return;
             }
+            if (Filling.isUnannounced(situation)) {
+                draft.waitUntil("the status tells of the restore or import");
+                return;
+            }
             draft.because(Reason.Kind.PROGRESS, "assigning the slots");
             draft.act(new KubernetesAction.MarkFormed());
             return;
         }
         if (situation.hasBeenActive()) {
             tellLoss(free, situation, draft);
+            draft.fill().lose(free);
             draft.because(
                     Reason.Kind.UNSERVED,
                     free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
@@ -97,7 +103,8 @@ public final class ClaimRule implements Rule {
         Instant since =
                 situation.ledger().unsettledSince().orElse(situation.now()).truncatedTo(ChronoUnit.SECONDS);
         String sentence = all
-                ? "all pods were lost with their data at " + since + "; the cluster comes back empty"
+                ? "all pods were lost with their data at " + since
+                        + Filling.ifEmpty("; the cluster comes back empty", situation)
                 : free.size() + " slots have no owner left since " + since + ", and their data is gone";
         // The status has told of slots that LostShardRule gave up, before they became free.
         if (!free.minus(situation.ledger().givenUp()).isEmpty()) {
@@ -148,7 +155,10 @@ public final class ClaimRule implements Rule {
             rest = rest.minus(share);
             Shard shard = claimants.get(i);
             Member member = shard.lead().orElseThrow();
-            if (!share.isEmpty()) {
+            if (!share.isEmpty() && !Filling.mayClaim(member, situation)) {
+                draft.fill().close(shard.id());
+                draft.waitUntil(member.name() + " is closed to clients");
+            } else if (!share.isEmpty()) {
                 draft.act(new ValkeyAction.ClaimSlots(
                         member.name(),
                         member.liveId(),

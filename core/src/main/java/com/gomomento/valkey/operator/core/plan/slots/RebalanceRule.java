@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -88,7 +89,7 @@ public final class RebalanceRule implements Rule {
                 .map(before -> Math.max(before.slots(), remaining))
                 .orElse(remaining);
         Optional<String> obstacle = situation.complete()
-                ? startAll(shareOut, holders, situation, draft)
+                ? Filling.holdsMoves(situation).or(() -> startAll(shareOut, holders, situation, draft))
                 : Optional.of("every slot has an owner");
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = String.format(

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -30,11 +31,16 @@ public final class LongWait {
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }
 
-    /** Returns since when the reasons are those of this plan. A cluster that is paused or Invalid waits for its user, who knows. */
+    /** Returns since when the reasons are those of this plan. A cluster that is paused, Invalid or ready for a cut-over waits for its user, who knows. */
     public static SortedMap<String, Setback> remember(Situation situation, Draft draft) {
         SortedMap<String, Setback> next = new TreeMap<>();
         List<Reason> reasons = draft.reasons();
-        if (!reasons.isEmpty()
+        boolean follows = draft.fill()
+                .next()
+                .filter(fill -> fill.state() == Fill.State.FOLLOWING)
+                .isPresent();
+        if (!follows
+                && !reasons.isEmpty()
                 && reasons.stream()
                         .noneMatch(
                                 reason -> reason.kind() == Reason.Kind.PAUSED || reason.kind() == Reason.Kind.INPUT)) {

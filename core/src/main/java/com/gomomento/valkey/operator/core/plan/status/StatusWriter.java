@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
@@ -37,8 +39,9 @@ public final class StatusWriter {
     public static ClusterStatus of(Situation situation, Draft draft) {
         ClusterState state = state(situation, draft);
         List<Reason> reasons = draft.reasons();
+        Optional<BackupSummary> backup = BackupHealth.summary(situation, draft);
         String message = state == ClusterState.FAILED
-                ? situation.creationFailure().orElseThrow()
+                ? creationFailure(situation, draft).orElseThrow()
                 : StatusMessage.of(situation, state, draft);
         List<ClusterStatus.Node> nodes = situation.members().values().stream()
                 .filter(member -> !situation.missing().remnant(member))
@@ -64,7 +67,8 @@ public final class StatusWriter {
                                         Stream.of(
                                                         CertificateExpiry.of(situation),
                                                         Advice.of(situation, draft),
-                                                        SizeConditions.of(situation))
+                                                        SizeConditions.of(situation),
+                                                        BackupHealth.condition(backup, situation))
                                                 .flatMap(Optional::stream),
                                         MachineConditions.of(situation, state, reasons).stream())
                                 .toList()),
@@ -75,7 +79,10 @@ public final class StatusWriter {
                 situation.missing().servedInAll().size(),
                 Optional.of(version(situation)),
                 situation.spec().endpoint().clientHost(situation.spec().key()) + ":" + ServerConfig.CLIENT_PORT,
-                StatusDetails.NONE.withExternal(Outside.of(situation)));
+                StatusDetails.NONE
+                        .withExternal(Outside.of(situation))
+                        .withBackup(backup)
+                        .withFill(draft.fill().next()));
     }
 
     /**
@@ -173,18 +180,28 @@ public final class StatusWriter {
         if (draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT)) {
             return ClusterState.INVALID;
         }
-        if (situation.creationFailure().isPresent()) {
+        if (creationFailure(situation, draft).isPresent()) {
             return ClusterState.FAILED;
         }
         if (draft.reasons().isEmpty() && situation.formed()) {
             return ClusterState.ACTIVE;
         }
-        boolean neverActive = situation
-                .cluster()
-                .published()
-                .filter(told -> told.state() == ClusterState.CREATING)
-                .isPresent();
+        boolean neverActive = draft.fill().next().filter(Fill::isBootstrapping).isPresent()
+                || situation
+                        .cluster()
+                        .published()
+                        .filter(told -> told.state() == ClusterState.CREATING)
+                        .isPresent();
         return situation.hasBeenActive() && !neverActive ? ClusterState.UPDATING : ClusterState.CREATING;
+    }
+
+    private static Optional<String> creationFailure(Situation situation, Draft draft) {
+        return situation
+                .creationFailure()
+                .or(() -> draft.fill()
+                        .next()
+                        .filter(fill -> fill.isBootstrapping() && fill.state() == Fill.State.FAILED)
+                        .map(Fill::message));
     }
 
     /** True if every owner of slots knows the owners of all slots. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -9,6 +10,7 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import java.util.Objects;
@@ -22,9 +24,14 @@ import java.util.TreeSet;
  * What one step knows about a cluster when it turns to users and certificates.
  *
  * @param servers the reports of the servers that have answered
+ * @param fill the restore or import that the status tells of, unless it is finished
  */
 record AccessFacts(
-        ClusterDeclaration declaration, Catalog catalog, KubernetesView view, SortedMap<NodeName, Reachable> servers) {
+        ClusterDeclaration declaration,
+        Catalog catalog,
+        KubernetesView view,
+        SortedMap<NodeName, Reachable> servers,
+        Optional<Fill> fill) {
 
     static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
         SortedMap<NodeName, Reachable> servers = new TreeMap<>();
@@ -33,7 +40,12 @@ record AccessFacts(
                 servers.put(name, server);
             }
         });
-        return new AccessFacts(cluster.declaration(), cluster.catalog(), cluster.view(), servers);
+        return new AccessFacts(
+                cluster.declaration(),
+                cluster.catalog(),
+                cluster.view(),
+                servers,
+                cluster.published().flatMap(ClusterStatus::unfinishedFill));
     }
 
     NodeId id(NodeName server) {
@@ -43,6 +55,13 @@ record AccessFacts(
     /** True if a member has answered with this node id. What is remembered of any other server does not count. */
     boolean answersAs(NodeName member, NodeId server) {
         return servers.containsKey(member) && id(member).equals(server);
+    }
+
+    /** True if a member's shard is being filled. */
+    boolean isClosed(NodeName member) {
+        return fill.flatMap(
+                        work -> Optional.ofNullable(view.pods().get(member)).filter(pod -> work.closes(pod.shard())))
+                .isPresent();
     }
 
     /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */

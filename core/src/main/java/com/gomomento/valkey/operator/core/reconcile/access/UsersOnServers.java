@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +49,7 @@ final class UsersOnServers {
     private final Findings findings;
     private final AclRuleCheck rulings;
     private final SortedMap<NodeName, AccessLedger.UsersCheck> checks;
+    private boolean asked;
 
     UsersOnServers(
             Context context,
@@ -79,8 +81,28 @@ final class UsersOnServers {
      * @param settled false if servers are only to be made ready for changes
      */
     List<NodeName> keep(AclFile file, Fingerprint fingerprint, boolean settled) {
+        Map<Boolean, List<NodeName>> closed =
+                facts.servers().keySet().stream().collect(Collectors.partitioningBy(facts::isClosed));
+        List<NodeName> proven =
+                new ArrayList<>(keep(closed.getOrDefault(false, List.of()), file, file.users(), fingerprint, settled));
+        facts.fill()
+                .map(fill -> MoverAccess.closed(file.users(), fill, facts))
+                .ifPresent(users -> proven.addAll(keep(
+                        closed.getOrDefault(true, List.of()),
+                        file,
+                        users,
+                        Fingerprint.of(users, fingerprint.hex()),
+                        settled)));
+        if (asked && facts.fill().isEmpty()) {
+            rulings.forgetUnused();
+        }
+        return settled ? proven : List.of();
+    }
+
+    private List<NodeName> keep(
+            List<NodeName> servers, AclFile file, String wanted, Fingerprint fingerprint, boolean settled) {
         Instant now = context.now();
-        List<NodeName> due = facts.servers().keySet().stream()
+        List<NodeName> due = servers.stream()
                 .filter(name -> check(name, fingerprint)
                         .filter(check -> check.due().isAfter(now))
                         .isEmpty())
@@ -93,19 +115,17 @@ final class UsersOnServers {
                 load(listed, fingerprint);
             }
             if (settled) {
-                change(listed, Account.parseAll(file.users()), fingerprint);
+                change(listed, Account.parseAll(wanted), fingerprint);
             }
         }
-        if (!due.isEmpty()) {
-            rulings.forgetUnused();
-        }
+        asked |= !due.isEmpty();
         List<NodeName> proven = new ArrayList<>();
-        for (NodeName name : facts.servers().keySet()) {
+        for (NodeName name : servers) {
             check(name, fingerprint)
                     .ifPresent(check -> check.failure()
                             .ifPresentOrElse(failure -> tellFailure(name, failure), () -> proven.add(name)));
         }
-        return settled ? proven : List.of();
+        return proven;
     }
 
     /** The server is not asked again soon unless it loads its file, because it has to build a large reply each time. */

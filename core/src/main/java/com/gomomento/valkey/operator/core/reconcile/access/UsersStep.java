@@ -64,7 +64,7 @@ final class UsersStep {
         }
         Credentials credentials = view.credentials().orElseThrow();
         AclFile file = AccessFile.render(
-                choice.get().clients(),
+                MoverAccess.withBackupUser(choice.get().clients(), facts),
                 credentials,
                 view.rotation(),
                 facts.declaration().reach().mode());
@@ -125,8 +125,12 @@ final class UsersStep {
     }
 
     private Collection<ServerUsers> sample() {
-        return port.list(context.targets(
+        return port
+                .list(context.targets(
                         facts.servers().keySet().stream().limit(SAMPLE).toList()))
-                .values();
+                .values()
+                .stream()
+                .filter(server -> !MoverAccess.isClosed(server))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,9 @@ public final class ChangeGate {
                 view.credentials(),
                 view.rotation(),
                 view.aclFile(),
-                view.certificates());
+                view.certificates(),
+                cluster.published()
+                        .flatMap(ClusterStatus::unfinishedFill)
+                        .map(fill -> List.of(fill.user(), fill.lost(), fill.attempt())));
     }
 }

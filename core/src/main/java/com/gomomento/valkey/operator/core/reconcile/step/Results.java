@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -63,9 +64,14 @@ public record Results(SequencedMap<Action, ActionResult> byAction) {
 
     /** Returns when to take the next step. */
     public Duration requeue(Duration planned) {
-        boolean changed = byAction.values().stream()
+        return requeue(byAction.values(), planned);
+    }
+
+    /** Returns when to take the next step after actions with these results. */
+    public static Duration requeue(Collection<ActionResult> results, Duration planned) {
+        boolean changed = results.stream()
                 .anyMatch(result -> result instanceof ActionResult.Applied || result instanceof ActionResult.Told);
-        boolean noOp = byAction.values().stream().anyMatch(result -> result instanceof ActionResult.AlreadyDone);
+        boolean noOp = results.stream().anyMatch(result -> result instanceof ActionResult.AlreadyDone);
         Duration soon = changed ? AFTER_CHANGE : noOp ? AFTER_NO_OP : planned;
         return soon.compareTo(planned) < 0 ? soon : planned;
     }

@@ -1,0 +1,67 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * One ValkeyBackup.
+ *
+ * @param version {@code metadata.resourceVersion}
+ * @param clusterRef the name of its ValkeyCluster, which need not exist
+ * @param scheduled true if the operator has created it
+ * @param keep the annotation {@link #KEEP}; empty without it
+ */
+public record Backup(
+        String name,
+        String uid,
+        String version,
+        Instant createdAt,
+        String clusterRef,
+        boolean scheduled,
+        Optional<Boolean> keep,
+        BackupStatus status) {
+    /** Annotation: {@code true} hides a backup from retention; {@code false} lets retention take one from before a loss of data. */
+    public static final String KEEP = "valkey.gomomento.com/keep";
+
+    /** Orders backups by their age, the oldest first. */
+    public static final Comparator<Backup> BY_AGE =
+            Comparator.comparing(Backup::takenOrCreatedAt).thenComparing(Backup::name);
+
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** Returns the name of the backup that is due at this time. Clusters of one name that share a store get different names. */
+    public static String scheduledName(String cluster, String clusterUid, Instant due) {
+        return cluster + "-" + MINUTE.format(due) + "-"
+                + Fingerprint.of(clusterUid).hex().substring(0, 5);
+    }
+
+    /** True if it is Pending or Running. */
+    public boolean isUnfinished() {
+        return status.state() == BackupStatus.State.PENDING || status.state() == BackupStatus.State.RUNNING;
+    }
+
+    /** True if it can be restored: it is Completed, and retention has not begun to delete it. */
+    public boolean isGood() {
+        return status.state() == BackupStatus.State.COMPLETED
+                && !status.leftovers()
+                && status.origin().isPresent();
+    }
+
+    /** True if it holds, or was to hold, the data of the cluster with this UID. */
+    public boolean isOf(String clusterUid) {
+        return status.origin()
+                .filter(origin -> origin.clusterUid().equals(clusterUid))
+                .isPresent();
+    }
+
+    /** Returns when its data was read or, until that is known, when it was asked for. */
+    public Instant takenOrCreatedAt() {
+        return status.content().map(BackupStatus.Content::takenAt).orElse(createdAt);
+    }
+}

@@ -1,0 +1,22 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * {@code status.backup} of a ValkeyCluster.
+ *
+ * @param lastSuccess when the newest good backup was taken
+ * @param lastBackup its name
+ * @param next when the schedule's next backup is due. It stays in the past until that backup exists.
+ * @param lastLoss when the cluster last lost data. Retention spares the backups from before.
+ */
+public record BackupSummary(
+        Optional<Instant> lastSuccess,
+        Optional<String> lastBackup,
+        Optional<Instant> next,
+        Optional<Instant> lastLoss) {
+    /** Nothing has happened, and nothing is due. */
+    public static final BackupSummary NONE =
+            new BackupSummary(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+}

@@ -1,0 +1,45 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ValkeyBackups and movers that concern one cluster.
+ *
+ * @param backups those whose {@code clusterRef} is its name, the oldest first
+ * @param referred the one that {@code spec.bootstrap.restore.backupRef} names
+ */
+public record BackupView(List<Backup> backups, Optional<Backup> referred, List<Mover> movers) {
+    /** There are none. */
+    public static final BackupView NONE = new BackupView(List.of(), Optional.empty(), List.of());
+
+    /** What users are told if the adapter gives no view. */
+    public static final String UNREADABLE =
+            "the operator can't list ValkeyBackups; apply the CRDs and the RBAC of its release";
+
+    /** Orders the backups, and copies the movers. */
+    public BackupView {
+        backups = backups.stream().sorted(Backup.BY_AGE).toList();
+        movers = List.copyOf(movers);
+    }
+
+    /** Returns the mover that logs in as this user. */
+    public Optional<Mover> mover(MoverUser user) {
+        return movers.stream().filter(mover -> mover.user() == user).findFirst();
+    }
+
+    /** Returns the backups of this cluster that can be restored, the newest first. Those of an earlier cluster of its name don't count. */
+    public List<Backup> good(String clusterUid) {
+        return backups.reversed().stream()
+                .filter(backup -> backup.isGood() && backup.isOf(clusterUid))
+                .toList();
+    }
+
+    /** Returns the backup that is taken now, or next. */
+    public Optional<Backup> current() {
+        return backups.stream()
+                .filter(Backup::isUnfinished)
+                .min(Comparator.comparing(backup -> backup.status().state() != BackupStatus.State.RUNNING));
+    }
+}

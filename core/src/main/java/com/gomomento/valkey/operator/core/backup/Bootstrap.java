@@ -1,0 +1,48 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import java.util.List;
+import java.util.Optional;
+
+/** {@code spec.bootstrap}: where the first data of a new cluster comes from. */
+public sealed interface Bootstrap {
+    /**
+     * A ValkeyBackup in the cluster's namespace.
+     *
+     * @param serviceAccountName in place of the one with which the backup was taken
+     */
+    record FromBackup(String name, Optional<String> serviceAccountName) implements Bootstrap {}
+
+    /** A backup of which only the files are left. */
+    record FromStore(Store store, String name) implements Bootstrap {}
+
+    /** Plain RDB files, by their paths in a store. */
+    record FromFiles(Store store, List<String> files) implements Bootstrap {
+        /** Copies the list. */
+        public FromFiles {
+            files = List.copyOf(files);
+        }
+    }
+
+    /**
+     * A running Redis or Valkey.
+     *
+     * @param cutOver true once the user asks to pause the source and to open this cluster
+     */
+    record Import(Source source, boolean cutOver) implements Bootstrap {}
+
+    /**
+     * How the mover reaches a running Redis or Valkey. The Secrets are in the cluster's namespace.
+     *
+     * @param method {@code Follow} or {@code Scan}; empty if the mover is to find out
+     * @param pauseSeconds for how long the source takes no writes after the cut-over
+     */
+    record Source(
+            String address,
+            boolean tls,
+            Optional<String> serverName,
+            Optional<String> caSecret,
+            Optional<String> certificateSecret,
+            Optional<String> credentialsSecret,
+            Optional<String> method,
+            int pauseSeconds) {}
+}

@@ -1,0 +1,126 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A restore or an import: {@code status.restore} or {@code status.import}. Until it is Completed, its shards are closed: their servers
+ * have the mover's user, and refuse clients every key (invariant S26).
+ *
+ * @param lost which slots are refilled; empty if the cluster is new, and all of it is filled
+ * @param backup the name of the backup that is read
+ */
+public record Fill(
+        MoverUser user,
+        Optional<Lost> lost,
+        State state,
+        String message,
+        Optional<String> backup,
+        Attempt attempt,
+        MoverReport.Progress progress) {
+    /** Annotation: each new value repeats a restore or an import that was refused. */
+    public static final String RETRY = "valkey.gomomento.com/retry";
+
+    /** {@code state}. */
+    public enum State {
+        PENDING,
+        RUNNING,
+        /** An import has copied the source, and waits for the cut-over. */
+        FOLLOWING,
+        COMPLETED,
+        /** It was refused, and is repeated only when an input changes. */
+        FAILED
+    }
+
+    /** Slots whose every copy was lost, and the shards that have or get them. */
+    public record Lost(SlotSet slots, List<ShardId> shards) {
+        /** Orders the shards. */
+        public Lost {
+            shards = shards.stream().distinct().sorted().toList();
+        }
+
+        /** Returns these slots and shards, and those. */
+        public Lost plus(SlotSet moreSlots, Collection<ShardId> moreShards) {
+            return new Lost(
+                    slots.plus(moreSlots),
+                    Stream.concat(shards.stream(), moreShards.stream()).toList());
+        }
+    }
+
+    /**
+     * One run of the mover.
+     *
+     * @param number grows over the life of the cluster
+     * @param inputs a digest of what the mover reads and of the servers that it writes to; empty until a mover is to start
+     * @param failures how many movers in a row have failed
+     * @param retryAt no mover starts earlier
+     */
+    public record Attempt(int number, String inputs, int failures, Optional<Instant> retryAt) {}
+
+    /** Returns a fill that has just become necessary. */
+    public static Fill begin(MoverUser user, Optional<Lost> lost, int attemptsBefore) {
+        return new Fill(
+                user,
+                lost,
+                State.PENDING,
+                "",
+                Optional.empty(),
+                new Attempt(attemptsBefore, "", 0, Optional.empty()),
+                MoverReport.Progress.NONE);
+    }
+
+    /** True until clients may be served. */
+    public boolean isUnfinished() {
+        return state != State.COMPLETED;
+    }
+
+    /** True while the first data of a new cluster has not all arrived. */
+    public boolean isBootstrapping() {
+        return isUnfinished() && lost.isEmpty();
+    }
+
+    /** True if a mover runs, or is to be started. */
+    public boolean needsMover() {
+        return isUnfinished() && state != State.FAILED && !attempt.inputs().isEmpty();
+    }
+
+    /** True if clients must get no keys from this shard. */
+    public boolean closes(ShardId shard) {
+        return isUnfinished() && lost.map(part -> part.shards().contains(shard)).orElse(true);
+    }
+
+    /** Returns the token of the present attempt's mover. */
+    public String token() {
+        return "attempt-" + attempt.number();
+    }
+
+    /** Returns a copy in this state. */
+    public Fill in(State next, String words) {
+        return new Fill(user, lost, next, words, backup, attempt, progress);
+    }
+
+    /** Returns a copy with other lost slots. */
+    public Fill with(Lost other) {
+        return new Fill(user, Optional.of(other), state, message, backup, attempt, progress);
+    }
+
+    /** Returns a copy with another attempt. */
+    public Fill with(Attempt other) {
+        return new Fill(user, lost, state, message, backup, other, progress);
+    }
+
+    /** Returns a copy with other counts. */
+    public Fill with(MoverReport.Progress other) {
+        return new Fill(user, lost, state, message, backup, attempt, other);
+    }
+
+    /** Returns a copy that reads another backup. */
+    public Fill from(Optional<String> other) {
+        return new Fill(user, lost, state, message, other, attempt, progress);
+    }
+}

@@ -1,0 +1,48 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a mover last said, or what Kubernetes says of its pod.
+ *
+ * @param clean true if a backup that failed has left nothing in the store
+ */
+public record MoverReport(Stage stage, String message, Progress progress, boolean clean) {
+    /** How far a mover is. */
+    public enum Stage {
+        /** Its container does not run yet. The message may say why. */
+        STARTING,
+        CHECKING,
+        COPYING,
+        FOLLOWING,
+        CUTTING_OVER,
+        COMPLETED,
+        /** Another try may work. */
+        FAILED,
+        /** Another try with the same inputs would end the same way. */
+        REFUSED
+    }
+
+    /**
+     * What a mover has counted.
+     *
+     * @param totalBytes 0 if it is unknown
+     * @param takenAt how old the data is
+     */
+    public record Progress(
+            long keys, long bytes, long totalBytes, long lagBytes, long crossSlotCommands, Optional<Instant> takenAt) {
+        /** Nothing was counted. */
+        public static final Progress NONE = new Progress(0, 0, 0, 0, 0, Optional.empty());
+    }
+
+    /** Returns a report without counts. */
+    public static MoverReport of(Stage stage, String message) {
+        return new MoverReport(stage, message, Progress.NONE, false);
+    }
+
+    /** True if no further report follows. */
+    public boolean isFinal() {
+        return stage == Stage.COMPLETED || stage == Stage.FAILED || stage == Stage.REFUSED;
+    }
+}

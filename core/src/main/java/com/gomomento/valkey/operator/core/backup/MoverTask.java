@@ -1,0 +1,81 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What one mover is to do.
+ *
+ * @param token tells this task from every other one of the cluster
+ * @param servers empty if it only deletes files
+ */
+public record MoverTask(String token, Job job, Optional<Servers> servers) {
+    /** The kind of work. */
+    public sealed interface Job {
+        /** Returns the user with which such a mover logs in, and after which its pod is named. */
+        default MoverUser user() {
+            return switch (this) {
+                case Take _, Delete _ -> MoverUser.BACKUP;
+                case Restore _ -> MoverUser.RESTORE;
+                case Import _ -> MoverUser.IMPORT;
+            };
+        }
+    }
+
+    /** Write a backup, unless the store has it already. */
+    public record Take(Store store, Backup backup) implements Job {}
+
+    /** Delete the files of a backup, and no others. */
+    public record Delete(Store store, Backup backup) implements Job {}
+
+    /**
+     * Load a backup or plain RDB files.
+     *
+     * @param name of the backup; empty for plain files
+     * @param id the UID of its ValkeyBackup, if that is known
+     * @param slots the lost slots to refill. If it is empty, the cluster is new, and all its keys are replaced.
+     */
+    public record Restore(Store store, Optional<String> name, Optional<String> id, List<String> files, SlotSet slots)
+            implements Job {
+        /** Copies the list. */
+        public Restore {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Copy and follow another server. */
+    public record Import(Bootstrap.Source source) implements Job {}
+
+    /** The shards that the mover works on, and the password of its user. */
+    public record Servers(List<Shard> shards, SecretText password) {
+        /** Copies the list. */
+        public Servers {
+            shards = List.copyOf(shards);
+        }
+    }
+
+    /**
+     * One shard.
+     *
+     * @param replicas those that are in sync
+     * @param source the member from which a backup takes the snapshot
+     */
+    public record Shard(ShardId id, Node primary, List<Node> replicas, NodeName source) {
+        /** Copies the list. */
+        public Shard {
+            replicas = List.copyOf(replicas);
+        }
+    }
+
+    /**
+     * One server.
+     *
+     * @param memoryLimitBytes of its container; 0 if it has none
+     */
+    public record Node(NodeName name, String ip, NodeId id, long memoryLimitBytes) {}
+}

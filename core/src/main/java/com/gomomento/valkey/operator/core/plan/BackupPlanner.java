@@ -1,0 +1,89 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
+import com.gomomento.valkey.operator.core.plan.backup.Expiry;
+import com.gomomento.valkey.operator.core.plan.backup.Movers;
+import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what is written for backups, restores and imports after a plan has run. A pure function. It acts only on the status that was
+ * published before the step, so a crash between any two writes leaves nothing that the next step can't read.
+ */
+public final class BackupPlanner {
+    private BackupPlanner() {}
+
+    /**
+     * Returns the next writes.
+     *
+     * @param published the status from before the step
+     * @param plan what {@link Planner} has made of the same observation
+     * @param ledger what is remembered after the plan's actions
+     */
+    public static List<BackupAction> actions(
+            ClusterDeclaration declaration,
+            Observation observation,
+            ClusterStatus published,
+            Plan plan,
+            Ledger ledger,
+            Instant now) {
+        Optional<BackupView> seen = observation.kubernetes().details().backups();
+        if (seen.isEmpty()
+                || declaration.paused()
+                || declaration.deleting()
+                || ledger.lastGood().isEmpty()) {
+            return List.of();
+        }
+        BackupView view = seen.get();
+        List<BackupAction> actions = new ArrayList<>(Expiry.actions(declaration, view, published, now));
+        published
+                .details()
+                .backup()
+                .flatMap(BackupSummary::next)
+                .filter(due -> !due.isAfter(now)
+                        && plan.status()
+                                .details()
+                                .backup()
+                                .flatMap(BackupSummary::next)
+                                .equals(Optional.of(due)))
+                .ifPresent(due -> actions.add(new BackupAction.Create(
+                        Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
+        // Most steps have nothing to do with a mover, and are spared a second look at the members.
+        if (published.unfinishedFill().isPresent()
+                || !view.movers().isEmpty()
+                || view.backups().stream()
+                        .anyMatch(backup ->
+                                backup.isUnfinished() || backup.status().leftovers())) {
+            Situation situation = Situation.of(
+                    declaration,
+                    ledger.lastGood().get(),
+                    Situation.Basis.DECLARED,
+                    ObservedCluster.of(declaration, observation, Optional.of(published), ledger, now));
+            actions.addAll(Movers.actions(situation));
+            actions.addAll(
+                    BackupRuns.actions(situation, plan.actions().stream().anyMatch(BackupPlanner::changesServers)));
+        }
+        return actions;
+    }
+
+    /** Returns the writes for ValkeyBackups whose cluster does not exist. */
+    public static List<BackupAction.WriteStatus> withoutCluster(List<Backup> backups) {
+        return BackupRuns.withoutCluster(backups);
+    }
+
+    private static boolean changesServers(Action action) {
+        return action instanceof ValkeyAction
+                || action instanceof KubernetesAction.CreateMember
+                || action instanceof KubernetesAction.DeletePod;
+    }
+}

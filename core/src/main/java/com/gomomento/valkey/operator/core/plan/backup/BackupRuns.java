@@ -1,0 +1,221 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.rule.Backoff;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Leads the ValkeyBackups of a cluster through their states, one at a time. The status is always written first. A mover runs only for
+ * what a status says, and is deleted as soon as no status asks for it.
+ */
+public final class BackupRuns {
+    private static final int ATTEMPTS = 3;
+    private static final Duration USUAL_START = Duration.ofSeconds(30);
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+    private static final Duration LONGEST_RETRY = Duration.ofHours(6);
+
+    private final Situation situation;
+    private final BackupView view;
+    private final boolean busy;
+    private final List<BackupAction> actions = new ArrayList<>();
+
+    private BackupRuns(Situation situation, boolean busy) {
+        this.situation = situation;
+        this.view = situation.cluster().kubernetes().backups();
+        this.busy = busy;
+    }
+
+    /** Returns the next writes. {@code busy} says that this step changes the cluster. */
+    public static List<BackupAction> actions(Situation situation, boolean busy) {
+        BackupRuns runs = new BackupRuns(situation, busy);
+        runs.decide();
+        return runs.actions;
+    }
+
+    /** Returns the writes for ValkeyBackups whose cluster does not exist. */
+    public static List<BackupAction.WriteStatus> withoutCluster(List<Backup> backups) {
+        return backups.stream()
+                .filter(Backup::isUnfinished)
+                .map(backup -> new BackupAction.WriteStatus(
+                        backup,
+                        backup.status().origin().isPresent()
+                                ? abandoned(backup)
+                                : backup.status()
+                                        .saying("spec.clusterRef is " + backup.clusterRef()
+                                                + ", but this namespace has no such ValkeyCluster")))
+                .filter(write -> !write.status().equals(write.backup().status()))
+                .toList();
+    }
+
+    private static BackupStatus abandoned(Backup backup) {
+        return backup.status().in(BackupStatus.State.FAILED, "the ValkeyCluster was deleted during the backup", true);
+    }
+
+    private void decide() {
+        Optional<Backup> current = view.current();
+        if (current.filter(backup -> backup.status().origin().isPresent()
+                        && !backup.isOf(situation.declaration().uid()))
+                .isPresent()) {
+            write(current.get(), abandoned(current.get()));
+            return;
+        }
+        current.ifPresent(first -> view.backups().stream()
+                .filter(backup -> backup.isUnfinished() && !backup.equals(first))
+                .forEach(backup ->
+                        write(backup, backup.status().saying("the backup starts once the earlier ones are over"))));
+        Optional<Mover> mover = view.mover(MoverUser.BACKUP);
+        if (mover.isPresent()) {
+            view.backups().stream()
+                    .filter(backup ->
+                            token(backup).equals(Optional.of(mover.get().token())))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            backup -> follow(backup, mover.get()),
+                            () -> Movers.stop(mover.get(), situation.now()).ifPresent(actions::add));
+        } else if (current.isEmpty() || !start(current.get())) {
+            view.backups().stream()
+                    .filter(backup -> !backup.isUnfinished() && token(backup).isPresent() && isDue(backup))
+                    .findFirst()
+                    .map(backup -> new MoverTask(
+                            token(backup).orElseThrow(),
+                            new MoverTask.Delete(Expiry.store(backup, situation.declaration()), backup),
+                            Optional.empty()))
+                    .ifPresent(task -> actions.add(new BackupAction.Start(task)));
+        }
+    }
+
+    /** Returns the token of the mover that a status asks for. */
+    private static Optional<String> token(Backup backup) {
+        BackupStatus status = backup.status();
+        return status.origin()
+                .filter(_ -> status.state() == BackupStatus.State.RUNNING || status.leftovers())
+                .map(_ -> (backup.isUnfinished() ? "take-" : "delete-") + backup.uid() + "-" + status.failures());
+    }
+
+    private boolean isDue(Backup backup) {
+        return backup.status().retryAt().filter(situation.now()::isBefore).isEmpty();
+    }
+
+    /** Returns false if the backup has to wait. */
+    private boolean start(Backup backup) {
+        if (!isDue(backup)) {
+            return false;
+        }
+        Optional<String> obstacle = BackupStart.obstacle(backup, situation, busy);
+        if (obstacle.isPresent()) {
+            write(backup, backup.status().saying("the backup starts once " + obstacle.get()));
+            return false;
+        }
+        String message = BackupWords.refusal(BackupAction.Start.key(MoverUser.BACKUP), situation.ledger())
+                .orElse("starting the mover");
+        if (backup.status().origin().isEmpty()) {
+            BackupStatus.Origin origin = new BackupStatus.Origin(
+                    situation.declaration().uid(),
+                    situation.declaration().details().backup().orElseThrow().store());
+            write(
+                    backup,
+                    new BackupStatus(
+                            BackupStatus.State.RUNNING,
+                            message,
+                            Optional.of(origin),
+                            Optional.empty(),
+                            0,
+                            Optional.empty(),
+                            false));
+        } else if (!write(backup, backup.status().saying(message))) {
+            MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.declaration()), backup);
+            actions.add(new BackupAction.Start(Layout.of(SlotSet.ALL, situation)
+                    .orElseThrow()
+                    .task(token(backup).orElseThrow(), job, 0, situation)));
+        }
+        return true;
+    }
+
+    private void follow(Backup backup, Mover mover) {
+        MoverReport report = mover.reportAt(situation.now());
+        if (backup.isUnfinished()) {
+            write(backup, taken(backup.status(), mover, report));
+        } else if (report.stage() == MoverReport.Stage.COMPLETED
+                && backup.status().state() == BackupStatus.State.COMPLETED) {
+            actions.add(new BackupAction.Delete(backup));
+        } else if (report.stage() == MoverReport.Stage.COMPLETED) {
+            write(
+                    backup,
+                    backup.status()
+                            .in(BackupStatus.State.FAILED, backup.status().message(), false));
+        } else if (report.isFinal() || keepsBackupWaiting(mover)) {
+            // The message of a failed backup keeps its cause.
+            String message = backup.status().state() == BackupStatus.State.FAILED
+                    ? backup.status().message()
+                    : "expired, but its files could not be deleted yet: "
+                            + (report.isFinal() ? report.message() : BackupWords.progress(report));
+            write(backup, failedOnce(backup.status(), message, true));
+        }
+    }
+
+    /** True if the pod that is to delete files does not start, while a backup needs its name. */
+    private boolean keepsBackupWaiting(Mover deleting) {
+        return deleting.report().stage() == MoverReport.Stage.STARTING
+                && view.current().isPresent()
+                && deleting.createdAt().plus(USUAL_START).isBefore(situation.now());
+    }
+
+    private BackupStatus taken(BackupStatus status, Mover mover, MoverReport report) {
+        if (report.stage() == MoverReport.Stage.COMPLETED) {
+            MoverReport.Progress counts = report.progress();
+            BackupStatus.Content content = new BackupStatus.Content(
+                    counts.takenAt().orElse(mover.createdAt()).truncatedTo(ChronoUnit.SECONDS),
+                    counts.keys(),
+                    counts.bytes());
+            return new BackupStatus(
+                    BackupStatus.State.COMPLETED,
+                    "",
+                    status.origin(),
+                    Optional.of(content),
+                    0,
+                    Optional.empty(),
+                    false);
+        }
+        Optional<String> failure = report.isFinal() ? Optional.of(report.message()) : inTheWay(mover);
+        if (failure.isEmpty()) {
+            return status.saying(BackupWords.progress(report));
+        }
+        boolean leftovers = status.leftovers() || !report.clean();
+        return report.stage() == MoverReport.Stage.REFUSED || status.failures() + 1 >= ATTEMPTS
+                ? status.in(BackupStatus.State.FAILED, failure.get(), leftovers)
+                : failedOnce(status, "the backup has failed, and is tried again: " + failure.get(), leftovers);
+    }
+
+    /** Returns why a mover has to give way to a repair. */
+    private Optional<String> inTheWay(Mover mover) {
+        return mover.sources().stream()
+                .flatMap(name -> Stream.ofNullable(situation.members().get(name)))
+                .filter(source -> BackupStart.isNeededForSync(source, situation))
+                .findFirst()
+                .map(source -> "it gave way to a full sync from pod " + source.name());
+    }
+
+    private BackupStatus failedOnce(BackupStatus status, String message, boolean leftovers) {
+        Duration pause = Backoff.after(status.failures() + 1, FIRST_RETRY, LONGEST_RETRY);
+        return status.failedOnce(message, situation.now().plus(pause).truncatedTo(ChronoUnit.SECONDS), leftovers);
+    }
+
+    /** Returns false if the status is this one already. */
+    private boolean write(Backup backup, BackupStatus status) {
+        return !status.equals(backup.status()) && actions.add(new BackupAction.WriteStatus(backup, status));
+    }
+}

@@ -1,0 +1,64 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Says whether a backup may begin now. It must not get in the way of anything else that the cluster needs. */
+final class BackupStart {
+    /** A resize in place takes seconds. If the room for a slow upload has not come by then, the room for a full sync has to do. */
+    private static final Duration WAIT_FOR_MEMORY = Duration.ofSeconds(30);
+
+    private BackupStart() {}
+
+    /** Returns what a backup waits for, as a clause. {@code busy} says that this step changes the cluster. */
+    static Optional<String> obstacle(Backup backup, Situation situation, boolean busy) {
+        if (situation.declaration().details().backup().isEmpty()) {
+            return Optional.of("the ValkeyCluster has spec.backup.store");
+        }
+        if (Filling.of(situation).isPresent()) {
+            return Optional.of("the " + Filling.of(situation).get().user().purpose() + " is over");
+        }
+        Optional<Layout> layout = Layout.of(SlotSet.ALL, situation);
+        if (layout.isEmpty() || !situation.hasBeenActive()) {
+            return Optional.of("all slots are served, and none are being migrated");
+        }
+        if (busy) {
+            return Optional.of("the change of the cluster is over");
+        }
+        return layout.get().sources().stream()
+                .flatMap(source -> obstacle(source, backup, situation).stream())
+                .findFirst()
+                .or(() -> layout.get()
+                        .withoutUser(situation)
+                        .map(member -> "pod " + member.name() + " has the mover's user"));
+    }
+
+    private static Optional<String> obstacle(Member source, Backup backup, Situation situation) {
+        if (isNeededForSync(source, situation)) {
+            return Optional.of("the new pod of shard " + source.shard().index() + " is in sync");
+        }
+        long needed = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now())
+                ? CopyRoom.neededForBackup(source, situation)
+                : CopyRoom.needed(source, situation);
+        return needed > CopyRoom.limit(source).orElse(Long.MAX_VALUE)
+                ? Optional.of("pod " + source.name() + " has the memory for a snapshot under the present load;"
+                        + " raise resources.memory, or lower maxmemory")
+                : Optional.empty();
+    }
+
+    /** True if another member waits for a full sync from this one. A server forks for only one reader at a time. */
+    static boolean isNeededForSync(Member source, Situation situation) {
+        return source.ownsSlots()
+                && situation.shardOf(source).standing().stream()
+                        .anyMatch(mate -> !mate.is(source)
+                                && !mate.inSync()
+                                && !mate.outlivesPod()
+                                && (mate.live() || mate.loads()));
+    }
+}

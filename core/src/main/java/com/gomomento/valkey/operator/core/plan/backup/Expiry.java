@@ -1,0 +1,75 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Decides which backups retention deletes (invariant S28). */
+public final class Expiry {
+    /** So many failed backups of the schedule stay, for people to read why. */
+    private static final int FAILURES_KEPT = 3;
+
+    private Expiry() {}
+
+    /** Returns the writes that mark backups as expired, and that delete the ValkeyBackups of old failures. */
+    public static List<BackupAction> actions(
+            ClusterDeclaration cluster, BackupView view, ClusterStatus status, Instant now) {
+        Stream<BackupAction> expired = cluster.details().backup().stream()
+                // A refill may need any of them, and the status may not have the time of the loss yet.
+                .filter(_ -> status.unfinishedFill().isEmpty())
+                .flatMap(spec -> expired(spec.retention(), view.good(cluster.uid()), status, now))
+                .map(backup -> new BackupAction.WriteStatus(
+                        backup,
+                        backup.status()
+                                .in(BackupStatus.State.COMPLETED, "expired; its files are being deleted", true)));
+        Stream<BackupAction> failed = view.backups().reversed().stream()
+                .filter(backup -> backup.scheduled() && backup.status().state() == BackupStatus.State.FAILED)
+                .skip(FAILURES_KEPT)
+                .filter(backup -> !backup.status().leftovers() && !backup.keep().orElse(false))
+                .map(BackupAction.Delete::new);
+        return Stream.concat(expired, failed).toList();
+    }
+
+    private static Stream<Backup> expired(
+            BackupSpec.Retention retention, List<Backup> good, ClusterStatus status, Instant now) {
+        Optional<Instant> loss = status.details().backup().flatMap(BackupSummary::lastLoss);
+        // What is kept anyway takes no place from the others.
+        List<Backup> counted = good.stream()
+                .filter(backup -> !backup.keep()
+                        .orElseGet(() -> loss.filter(at -> !backup.createdAt().isAfter(at))
+                                .isPresent()))
+                .toList();
+        return IntStream.range(0, counted.size())
+                .filter(i -> retention.count().filter(count -> i >= count).isPresent()
+                        || retention
+                                .maxAge()
+                                .filter(age -> counted.get(i)
+                                        .takenOrCreatedAt()
+                                        .plus(age)
+                                        .isBefore(now))
+                                .isPresent())
+                .mapToObj(counted::get)
+                .filter(backup -> !backup.equals(good.getFirst()));
+    }
+
+    /** Returns the store of a backup that has run. If the spec still names that place, its credentials are the newer ones. */
+    static Store store(Backup backup, ClusterDeclaration cluster) {
+        Store kept = backup.status().origin().orElseThrow().store();
+        return cluster.details()
+                .backup()
+                .map(BackupSpec::store)
+                .filter(kept::isSamePlace)
+                .orElse(kept);
+    }
+}

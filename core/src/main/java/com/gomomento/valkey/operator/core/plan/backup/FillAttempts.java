@@ -1,0 +1,136 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.plan.rule.Backoff;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * Takes a restore or an import one step further. An attempt belongs to the primaries that it began with. If one of them is replaced, its
+ * successor may lack keys that the mover has written, so the attempt counts for nothing (invariant S27).
+ */
+final class FillAttempts {
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+
+    private final FillSource.Known source;
+    private final Optional<Layout> layout;
+    private final Situation situation;
+
+    FillAttempts(FillSource.Known source, Optional<Layout> layout, Situation situation) {
+        this.source = source;
+        this.layout = layout;
+        this.situation = situation;
+    }
+
+    /** Returns a digest of what a mover reads, and where it writes. */
+    static String inputs(FillSource.Known source, Layout layout) {
+        return Fingerprint.of(
+                        source.job().toString(),
+                        layout.primaries().stream()
+                                .map(owner -> owner.liveId() + " " + owner.slots())
+                                .toList()
+                                .toString())
+                .hex();
+    }
+
+    /** Returns a copy that needs no mover until a new attempt begins. */
+    static Fill interrupted(Fill fill, String message) {
+        Fill.Attempt last = fill.attempt();
+        return fill.in(Fill.State.PENDING, message)
+                .with(new Fill.Attempt(last.number(), "", last.failures(), last.retryAt()));
+    }
+
+    /** Returns the fill after this step. {@code settled} says that no other change of the cluster would soon interrupt a mover. */
+    Fill next(Fill fill, boolean settled) {
+        if (fill.state() == Fill.State.FAILED) {
+            boolean changed = layout.map(this::refusedInputs)
+                    .filter(now -> !now.equals(fill.attempt().inputs()))
+                    .isPresent();
+            return changed ? interrupted(fill, source.what()) : fill;
+        }
+        if (!fill.needsMover()) {
+            return begin(fill, settled);
+        }
+        if (layout.filter(now -> !inputs(source, now).equals(fill.attempt().inputs()))
+                .isPresent()) {
+            return interrupted(fill, source.what() + " anew, because a primary or the spec has changed");
+        }
+        Optional<Mover> mover = situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .mover(fill.user())
+                .filter(pod -> pod.token().equals(fill.token()));
+        if (mover.isPresent()) {
+            return follow(fill, mover.get().reportAt(situation.now()));
+        }
+        // Its container may still run. The next attempt's password locks it out.
+        return fill.state() == Fill.State.PENDING ? fill : failed(fill, "the mover's pod was deleted");
+    }
+
+    private Fill begin(Fill fill, boolean settled) {
+        Fill.Attempt last = fill.attempt();
+        if (layout.isEmpty()
+                || !settled
+                || last.retryAt().filter(situation.now()::isBefore).isPresent()) {
+            return last.failures() > 0
+                    ? fill
+                    : fill.in(Fill.State.PENDING, source.what() + " once the shards are ready");
+        }
+        return fill.in(Fill.State.PENDING, source.what() + ", starting the mover")
+                .from(source.name())
+                .with(MoverReport.Progress.NONE)
+                .with(new Fill.Attempt(
+                        last.number() + 1, inputs(source, layout.get()), last.failures(), Optional.empty()));
+    }
+
+    private Fill follow(Fill fill, MoverReport report) {
+        Fill counted = fill.with(report.progress());
+        String progress = source.what() + ", " + BackupWords.progress(report);
+        return switch (report.stage()) {
+            case STARTING, CHECKING, COPYING -> counted.in(Fill.State.RUNNING, progress);
+            case FOLLOWING, CUTTING_OVER ->
+                counted.in(Fill.State.FOLLOWING, progress)
+                        .with(new Fill.Attempt(
+                                fill.attempt().number(), fill.attempt().inputs(), 0, Optional.empty()));
+            case FAILED -> failed(counted, report.message());
+            // The result counts only while all primaries answer, and so are known to be the same.
+            case COMPLETED -> layout.isEmpty() ? fill : counted.in(Fill.State.COMPLETED, report.message());
+            case REFUSED ->
+                layout.map(now -> counted.in(Fill.State.FAILED, source.what() + " is not possible: " + report.message())
+                                .with(new Fill.Attempt(
+                                        fill.attempt().number(), refusedInputs(now), 0, Optional.empty())))
+                        .orElse(fill);
+        };
+    }
+
+    private Fill failed(Fill fill, String why) {
+        int failures = fill.attempt().failures() + 1;
+        Instant retry = situation
+                .now()
+                .plus(Backoff.after(failures, FIRST_RETRY, LONGEST_RETRY))
+                .truncatedTo(ChronoUnit.SECONDS);
+        return fill.in(Fill.State.PENDING, source.what() + " has failed, and is tried again: " + why)
+                .with(new Fill.Attempt(fill.attempt().number(), "", failures, Optional.of(retry)));
+    }
+
+    /** Returns a digest of everything whose change may lift a refusal. */
+    private String refusedInputs(Layout now) {
+        return Fingerprint.of(
+                        inputs(source, now),
+                        now.primaries().stream()
+                                .map(owner -> owner.answer().orElseThrow())
+                                .map(answer -> answer.memory().maxBytes() + " " + answer.directives())
+                                .toList()
+                                .toString(),
+                        situation.declaration().requests().getOrDefault(Fill.RETRY, ""))
+                .hex();
+    }
+}

@@ -1,0 +1,142 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.port.Journal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Gap: a new cluster lacks the data of {@code spec.bootstrap}, or lost slots are not to come back empty.
+ *
+ * <p>Action: say in the status which shards are closed to clients, and which attempt a mover is to make. The servers are closed before
+ * the next plan, and the mover is started after it.
+ *
+ * <p>Evidence: the mover reports that it is done, and the primaries are those that it wrote to.
+ *
+ * <p>Guard: the status is written only over the one that was read. A server has the mover's user only while it is closed.
+ *
+ * <p>Invariants: S26, S27.
+ */
+public final class FillRule implements Rule {
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    @Override
+    public void apply(Situation situation, Draft draft) {
+        Optional<Fill> before = situation
+                .cluster()
+                .published()
+                .flatMap(status -> status.details().fill());
+        Optional<Fill> after =
+                needed(before, situation, draft).map(fill -> fill.isUnfinished() ? next(fill, situation, draft) : fill);
+        draft.fill().publish(after);
+        after.filter(fill -> fill.isUnfinished() || !after.equals(before))
+                .ifPresent(fill -> tell(fill, situation, draft));
+        if (!before.map(FillRule::orders).equals(after.map(FillRule::orders))) {
+            draft.wakeWithin(Duration.ZERO);
+        }
+    }
+
+    /** Returns the part of a fill on which the next step acts. */
+    private static List<Object> orders(Fill fill) {
+        return List.of(fill.isUnfinished(), fill.lost(), fill.attempt());
+    }
+
+    private static Optional<Fill> needed(Optional<Fill> before, Situation situation, Draft draft) {
+        int attempts = before.map(fill -> fill.attempt().number()).orElse(0);
+        Optional<Fill> unfinished = before.filter(Fill::isUnfinished);
+        Optional<MoverUser> asked = situation
+                .declaration()
+                .details()
+                .bootstrap()
+                .map(bootstrap -> bootstrap instanceof Bootstrap.Import ? MoverUser.IMPORT : MoverUser.RESTORE);
+        if (!situation.formed() || unfinished.filter(Fill::isBootstrapping).isPresent()) {
+            // Once slots have owners, the servers may hold a part of the data, and stay closed whatever the spec says.
+            return asked.map(user -> unfinished
+                            .filter(fill -> fill.user() == user)
+                            .orElseGet(() -> Fill.begin(user, Optional.empty(), attempts)))
+                    .or(() -> unfinished.filter(_ -> situation.formed()));
+        }
+        SlotSet lost = draft.fill().lost();
+        if (lost.isEmpty() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY) {
+            return before;
+        }
+        Fill fill = unfinished.orElseGet(
+                () -> Fill.begin(MoverUser.RESTORE, Optional.of(new Fill.Lost(lost, List.of())), attempts));
+        return Optional.of(FillAttempts.interrupted(fill, fill.message())
+                .with(fill.lost().orElseThrow().plus(lost, draft.fill().claimants())));
+    }
+
+    private static Fill next(Fill before, Situation situation, Draft draft) {
+        Optional<Layout> layout = Layout.of(before.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation);
+        // A migration that somebody else has begun may have taken lost slots to another shard.
+        List<ShardId> owners = layout.stream()
+                .flatMap(found -> found.shards().stream())
+                .map(Shard::id)
+                .toList();
+        Fill fill = before.lost()
+                .map(lost -> before.with(lost.plus(SlotSet.EMPTY, owners)))
+                .orElse(before);
+        return switch (FillSource.of(fill, situation)) {
+            case FillSource.Awaited(String sentence) -> {
+                draft.because(Reason.Kind.BLOCKED, sentence);
+                yield FillAttempts.interrupted(fill, sentence);
+            }
+            case FillSource.None(String sentence) -> {
+                draft.lost(sentence);
+                // Until the slots have owners, each plan would find them lost again.
+                yield FillAttempts.interrupted(fill, sentence)
+                        .in(layout.isPresent() ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
+            }
+            case FillSource.Known source -> {
+                // Clients wait for lost slots. Nobody waits for a new cluster as urgently.
+                boolean settled = fill.lost().isPresent() || draft.reasons().isEmpty();
+                Fill after = new FillAttempts(source, layout, situation).next(fill, settled);
+                if (fill.lost().isPresent() && !after.backup().equals(fill.backup())) {
+                    draft.lost(BackupWords.age(source.backup().orElseThrow(), situation));
+                }
+                yield after;
+            }
+        };
+    }
+
+    private static void tell(Fill fill, Situation situation, Draft draft) {
+        if (!fill.isUnfinished()) {
+            draft.progress(Draft.Rank.OPERATION, "opening the shards to clients");
+            draft.tell(
+                    Journal.Level.INFO,
+                    BackupWords.TARGET,
+                    fill.user().purpose() + " completed",
+                    "keys",
+                    fill.progress().keys());
+            return;
+        }
+        draft.wakeWithin(fill.needsMover() || fill.attempt().retryAt().isPresent() ? POLL : POLL.multipliedBy(5));
+        Stream.of(BackupAction.Start.key(fill.user()), BackupAction.CutOver.KEY)
+                .flatMap(key -> BackupWords.refusal(key, situation.ledger()).stream())
+                .forEach(sentence -> draft.because(Reason.Kind.REFUSED, sentence));
+        if (draft.reasons().stream().anyMatch(reason -> reason.text().equals(fill.message()))) {
+            return;
+        }
+        if (fill.lost().isPresent()) {
+            draft.because(Reason.Kind.UNSERVED, fill.message());
+        } else if (fill.state() == Fill.State.FAILED || fill.attempt().retryAt().isPresent()) {
+            draft.because(Reason.Kind.BLOCKED, fill.message());
+        } else {
+            draft.progress(Draft.Rank.OPERATION, fill.message());
+        }
+    }
+}

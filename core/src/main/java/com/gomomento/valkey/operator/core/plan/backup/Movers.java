@@ -1,0 +1,74 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts and stops the mover of a restore or an import, as the published status asks. */
+public final class Movers {
+    /** A kubelet that has not ended a pod this long after its deadline is stuck or cut off. */
+    private static final Duration OVERDUE = Duration.ofSeconds(5);
+
+    private Movers() {}
+
+    /** Returns the next writes. */
+    public static List<BackupAction> actions(Situation situation) {
+        Optional<Fill> fill = Filling.of(situation).filter(Fill::needsMover);
+        BackupView view = situation.cluster().kubernetes().backups();
+        boolean cutOver = situation
+                .declaration()
+                .details()
+                .bootstrap()
+                .filter(asked -> asked instanceof Bootstrap.Import wish && wish.cutOver())
+                .isPresent();
+        List<BackupAction> actions = new ArrayList<>();
+        for (Mover mover : view.movers()) {
+            boolean wanted = fill.filter(asked ->
+                            asked.user() == mover.user() && asked.token().equals(mover.token()))
+                    .isPresent();
+            if (!wanted && mover.user() != MoverUser.BACKUP) {
+                stop(mover, situation.now()).ifPresent(actions::add);
+            } else if (mover.user() == MoverUser.IMPORT && mover.cutOver() != cutOver) {
+                actions.add(new BackupAction.CutOver(mover, cutOver));
+            }
+        }
+        fill.filter(asked -> asked.state() == Fill.State.PENDING
+                        && view.mover(asked.user()).isEmpty())
+                .flatMap(asked -> task(asked, situation))
+                .ifPresent(task -> actions.add(new BackupAction.Start(task)));
+        return actions;
+    }
+
+    private static Optional<MoverTask> task(Fill fill, Situation situation) {
+        if (!(FillSource.of(fill, situation) instanceof FillSource.Known source)) {
+            return Optional.empty();
+        }
+        return Layout.of(fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation)
+                .filter(layout -> FillAttempts.inputs(source, layout)
+                        .equals(fill.attempt().inputs()))
+                .filter(layout -> layout.withoutUser(situation).isEmpty())
+                .map(layout ->
+                        layout.task(fill.token(), source.job(), fill.attempt().number(), situation));
+    }
+
+    /** Returns the deletion of a mover's pod; empty while its kubelet still has time for an earlier one. */
+    static Optional<BackupAction> stop(Mover mover, Instant now) {
+        return mover.deadline()
+                        .filter(deadline -> deadline.plus(OVERDUE).isAfter(now))
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of(new BackupAction.Stop(mover, mover.deadline().isPresent()));
+    }
+}

@@ -1,0 +1,81 @@
+package com.gomomento.valkey.operator.core.plan.situation;
+
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import java.util.Optional;
+
+/** Answers what a restore or an import means for the other rules. Only a published fill counts, because servers are closed by it. */
+public final class Filling {
+    private Filling() {}
+
+    /** Returns the restore or import that is not finished. */
+    public static Optional<Fill> of(Situation situation) {
+        return situation.cluster().published().flatMap(ClusterStatus::unfinishedFill);
+    }
+
+    /** True if the cluster is new, and the status has yet to say that it will be filled. No slot may get an owner before. */
+    public static boolean isUnannounced(Situation situation) {
+        return !situation.formed()
+                && situation.declaration().details().bootstrap().isPresent()
+                && of(situation).isEmpty();
+    }
+
+    /** Returns what the user wants for slots whose data is lost. */
+    public static BackupSpec.OnShardLoss onShardLoss(Situation situation) {
+        return situation
+                .declaration()
+                .details()
+                .backup()
+                .map(BackupSpec::onShardLoss)
+                .orElse(BackupSpec.OnShardLoss.EMPTY);
+    }
+
+    /** Returns the end of a sentence about slots whose data is lost, if they simply come back. */
+    public static String ifEmpty(String words, Situation situation) {
+        return onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY ? words : "";
+    }
+
+    /** True if a member may get slots that have no owner. If they are to be filled, its server must have been closed to clients. */
+    public static boolean mayClaim(Member member, Situation situation) {
+        boolean filled = of(situation).filter(Fill::isBootstrapping).isPresent()
+                || (situation.hasBeenActive() && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
+        return !filled || (closes(member, situation) && hasUsers(member, situation));
+    }
+
+    /** True if a member may copy its shard. If the shard is closed to clients, its server must be closed, too. */
+    public static boolean mayFollow(Member member, Situation situation) {
+        return !closes(member, situation) || hasUsers(member, situation);
+    }
+
+    /** True if a member has listed the users that it is to have, among them the mover's. */
+    public static boolean hasUsers(Member member, Situation situation) {
+        return situation
+                .cluster()
+                .access()
+                .users()
+                .filter(users -> users.proven().contains(member.name()))
+                .isPresent();
+    }
+
+    private static boolean closes(Member member, Situation situation) {
+        return of(situation).filter(fill -> fill.closes(member.shard())).isPresent();
+    }
+
+    /** Returns what a change that is no repair waits for, as a clause. It would make the mover begin anew. */
+    public static Optional<String> holdsChanges(Situation situation) {
+        return of(situation)
+                .filter(Fill::needsMover)
+                .map(fill -> "the " + fill.user().purpose() + " is over")
+                .or(() -> Snapshots.running(situation).map(_ -> "the backup is over"));
+    }
+
+    /** Like {@link #holdsChanges}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */
+    public static Optional<String> holdsMoves(Situation situation) {
+        return of(situation)
+                .flatMap(Fill::lost)
+                .map(_ -> "the lost slots are served again")
+                .or(() -> holdsChanges(situation));
+    }
+}

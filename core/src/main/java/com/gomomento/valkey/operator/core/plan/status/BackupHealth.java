@@ -1,0 +1,130 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** {@code status.backup}, and the condition {@code BackupFailing}. */
+final class BackupHealth {
+    private static final String FAILING = "BackupFailing";
+
+    /** A rolling update or a resharding may keep a backup waiting for some minutes. */
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+    private BackupHealth() {}
+
+    static Optional<BackupSummary> summary(Situation situation, Draft draft) {
+        BackupView view = situation.cluster().kubernetes().backups();
+        Optional<BackupSummary> before = situation
+                .cluster()
+                .published()
+                .flatMap(status -> status.details().backup());
+        if (before.isEmpty()
+                && view.backups().isEmpty()
+                && situation.declaration().details().backup().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Backup> newest =
+                view.good(situation.declaration().uid()).stream().findFirst();
+        boolean loses = !(draft.givenUp().isEmpty() && draft.fill().lost().isEmpty()) && !isBootstrapping(draft);
+        Optional<Instant> next = next(before.flatMap(BackupSummary::next), view, situation, draft);
+        next.filter(situation.now()::isBefore).ifPresent(draft::wakeBy);
+        return Optional.of(new BackupSummary(
+                newest.map(Backup::takenOrCreatedAt),
+                newest.map(Backup::name),
+                next,
+                loses
+                        ? Optional.of(situation.now().truncatedTo(ChronoUnit.SECONDS))
+                        : before.flatMap(BackupSummary::lastLoss)));
+    }
+
+    private static boolean isBootstrapping(Draft draft) {
+        return draft.fill().next().filter(Fill::isBootstrapping).isPresent();
+    }
+
+    /** A time that has passed stays until its backup exists, or until another backup waits or runs in its place. */
+    private static Optional<Instant> next(Optional<Instant> before, BackupView view, Situation situation, Draft draft) {
+        ClusterDeclaration cluster = situation.declaration();
+        return cluster.details()
+                .backup()
+                .flatMap(BackupSpec::schedule)
+                .filter(_ -> situation.hasBeenActive() && !isBootstrapping(draft))
+                .flatMap(schedule -> before.filter(due ->
+                                !due.isAfter(situation.now()) && view.current().isEmpty())
+                        .filter(due -> {
+                            String name = Backup.scheduledName(cluster.key().name(), cluster.uid(), due);
+                            return view.backups().stream()
+                                    .noneMatch(backup -> backup.name().equals(name));
+                        })
+                        .or(() -> schedule.after(situation.now())));
+    }
+
+    static Optional<ClusterStatus.Condition> condition(Optional<BackupSummary> summary, Situation situation) {
+        Optional<BackupView> view = situation.cluster().kubernetes().details().backups();
+        return situation
+                .declaration()
+                .details()
+                .backup()
+                .flatMap(spec -> spec.fault()
+                        .or(() -> Optional.of(BackupView.UNREADABLE).filter(_ -> view.isEmpty()))
+                        .map(sentence -> failing("Misconfigured", sentence))
+                        .or(() -> failed(view.orElseThrow(), situation).map(sentence -> failing("Failed", sentence)))
+                        .or(() -> overdue(spec, view.orElseThrow(), situation.now())
+                                .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
+                                .map(sentence -> failing("Overdue", sentence))));
+    }
+
+    private static ClusterStatus.Condition failing(String reason, String message) {
+        return new ClusterStatus.Condition(FAILING, true, reason, message);
+    }
+
+    private static Optional<String> failed(BackupView view, Situation situation) {
+        return view.backups().reversed().stream()
+                .filter(backup -> !backup.isUnfinished()
+                        && backup.isOf(situation.declaration().uid()))
+                .max(Comparator.comparing(Backup::createdAt))
+                .filter(backup -> backup.status().state() == BackupStatus.State.FAILED)
+                .map(backup -> "ValkeyBackup " + backup.name() + " has failed: "
+                        + backup.status().message());
+    }
+
+    /** A large backup may take hours, so one that copies is late only when the next one is due. */
+    private static Optional<String> overdue(BackupSpec spec, BackupView view, Instant now) {
+        boolean copies = view.mover(MoverUser.BACKUP).filter(Mover::isAtWork).isPresent();
+        return view.current()
+                .filter(backup -> backup.createdAt().plus(PATIENCE).isBefore(now))
+                .filter(backup -> !copies
+                        || spec.schedule()
+                                .flatMap(times -> times.after(backup.createdAt()))
+                                .filter(now::isAfter)
+                                .isPresent())
+                .map(backup -> "ValkeyBackup " + backup.name() + " from " + backup.createdAt()
+                        + " is not Completed yet; its status says why");
+    }
+
+    private static Optional<String> missed(Instant due, Situation situation) {
+        Optional<String> refusal = Optional.ofNullable(
+                        situation.ledger().refusals().get(BackupAction.Create.KEY))
+                .filter(Ledger.Refusal::definite)
+                .map(last -> ": " + last.reason());
+        return due.plus(PATIENCE).isBefore(situation.now()) || (refusal.isPresent() && due.isBefore(situation.now()))
+                ? Optional.of("the backup that was due at " + due + " has not begun" + refusal.orElse(""))
+                : Optional.empty();
+    }
+}

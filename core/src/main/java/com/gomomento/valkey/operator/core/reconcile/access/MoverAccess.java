@@ -1,0 +1,59 @@
+package com.gomomento.valkey.operator.core.reconcile.access;
+
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The users that backups, restores and imports add to a server, and take from it. */
+final class MoverAccess {
+    /** Clients can still log in, ping and ask for the topology. So they wait, as they do for a failover, and don't give up. */
+    private static final String NO_KEYS = " resetkeys -@read -@write -@keyspace -@scripting";
+
+    private MoverAccess() {}
+
+    /** Returns the lines of the client users and, if the cluster takes backups, of the user that reads the snapshots. */
+    static List<String> withBackupUser(List<String> clients, AccessFacts facts) {
+        return Stream.concat(
+                        clients.stream(),
+                        facts.declaration().details().backup().map(_ -> line(MoverUser.BACKUP, 0, facts)).stream())
+                .toList();
+    }
+
+    /**
+     * Returns the users of a server that is being filled. No file has them: a new pod has no data to hide, and it is closed before it
+     * gets any.
+     */
+    static String closed(String users, Fill fill, AccessFacts facts) {
+        Stream<String> others = Account.parseAll(users).stream()
+                .map(account -> account.internal() || !account.logins().contains("on")
+                        ? account
+                        : new Account(
+                                account.name(),
+                                account.logins(),
+                                account.permissions().stream()
+                                        .map(rules -> rules + NO_KEYS)
+                                        .toList()))
+                .map(Account::line);
+        return Stream.concat(others, Stream.of(line(fill.user(), fill.attempt().number(), facts)))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** True if a server has the users of {@link #closed}. */
+    static boolean isClosed(ServerUsers server) {
+        return server.accounts().stream()
+                .map(Account::name)
+                .anyMatch(
+                        name -> name.equals(MoverUser.RESTORE.username()) || name.equals(MoverUser.IMPORT.username()));
+    }
+
+    private static String line(MoverUser user, int attempt, AccessFacts facts) {
+        SecretText operator = facts.view().credentials().orElseThrow().operator();
+        return "user " + user.username() + " on #"
+                + user.password(operator, attempt).sha256Hex() + " " + user.rights();
+    }
+}

@@ -1,0 +1,225 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Tls;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.kubernetes.http.Json;
+import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Writes the task that a mover reads, and collects the volumes that the task names. Users' Secrets are mounted as optional. A pod that
+ * waits for a Secret says nothing in its status, while a mover says which key it lacks.
+ */
+final class MoverFiles {
+    static final String DIR = "/etc/mover/";
+    static final String PASSWORD = "password";
+
+    private final ClusterDeclaration owner;
+    private final List<Map<String, Object>> volumes = new ArrayList<>();
+    private final List<Map<String, Object>> mounts = new ArrayList<>();
+    private final Map<String, Object> json = new TreeMap<>();
+
+    MoverFiles(ClusterDeclaration owner, MoverTask task) {
+        this.owner = owner;
+        json.put("resultFile", "/dev/termination-log");
+        task.servers()
+                .ifPresent(servers ->
+                        json.put("cluster", cluster(servers, task.job().user())));
+        switch (task.job()) {
+            case MoverTask.Take(Store store, Backup backup) -> ofBackup("backup", store, backup);
+            case MoverTask.Delete(Store store, Backup backup) -> ofBackup("delete", store, backup);
+            case MoverTask.Restore restore -> ofRestore(restore);
+            case MoverTask.Import(Bootstrap.Source source) -> ofImport(source);
+        }
+    }
+
+    String task() {
+        return new String(Json.write(json), StandardCharsets.UTF_8);
+    }
+
+    List<Map<String, Object>> volumes() {
+        return volumes;
+    }
+
+    List<Map<String, Object>> mounts() {
+        return mounts;
+    }
+
+    /** Adds a volume, and returns its folder. */
+    String mount(String name, String kind, Map<String, Object> source, boolean readOnly) {
+        volumes.add(Map.of("name", name, kind, source));
+        String path = name.equals("tmp") ? "/tmp" : DIR + name;
+        mounts.add(Map.of("name", name, "mountPath", path, "readOnly", readOnly));
+        return path;
+    }
+
+    /** Mounts only the keys that the mover needs. */
+    private String secret(String volume, String name, boolean optional, String... keys) {
+        List<Map<String, String>> items =
+                Stream.of(keys).map(key -> Map.of("key", key, "path", key)).toList();
+        return mount(
+                volume,
+                "secret",
+                Map.of(
+                        "secretName",
+                        name,
+                        "optional",
+                        optional,
+                        "items",
+                        items,
+                        "defaultMode",
+                        PodTemplate.READABLE_BY_GROUP),
+                true);
+    }
+
+    private void ofBackup(String action, Store store, Backup backup) {
+        json.put("action", action);
+        json.put("store", store(store, false));
+        json.put("backup", Map.of("name", backup.name(), "id", backup.uid()));
+    }
+
+    private void ofRestore(MoverTask.Restore restore) {
+        json.put("action", "restore");
+        json.put("store", store(restore.store(), true));
+        restore.name()
+                .ifPresentOrElse(
+                        name -> json.put(
+                                "backup",
+                                restore.id()
+                                        .map(id -> Map.of("name", name, "id", id))
+                                        .orElse(Map.of("name", name))),
+                        () -> json.put("files", restore.files()));
+        if (!restore.slots().isEmpty()) {
+            json.put("slots", BackupEncoder.slots(restore.slots()));
+        }
+    }
+
+    private void ofImport(Bootstrap.Source source) {
+        Map<String, Object> fields = new TreeMap<>(Map.of(
+                "address",
+                source.address(),
+                "pauseSeconds",
+                source.pauseSeconds(),
+                "cutOverFile",
+                DIR + "task/" + MoverPod.CUT_OVER_FILE));
+        source.method().ifPresent(method -> fields.put("method", method));
+        source.credentialsSecret()
+                .ifPresent(name -> fields.putAll(Map.of(
+                        "credentialsSecret",
+                        name,
+                        "credentialsDir",
+                        secret("source", name, true, "username", PASSWORD))));
+        if (source.tls()) {
+            Map<String, Object> tls = new TreeMap<>(authority(source.caSecret()));
+            source.serverName().ifPresent(name -> tls.put("serverName", name));
+            source.certificateSecret().ifPresent(name -> {
+                tls.put("certificateSecret", name);
+                tls.putAll(certificate(secret("certificate", name, true, "tls.crt", "tls.key")));
+            });
+            fields.put("tls", tls);
+        }
+        json.put("action", "import");
+        json.put("source", fields);
+    }
+
+    private Map<String, Object> authority(Optional<String> secret) {
+        return secret.map(name -> Map.<String, Object>of(
+                        "caSecret", name, "caFile", secret("authority", name, true, "ca.crt") + "/ca.crt"))
+                .orElse(Map.of());
+    }
+
+    private static Map<String, Object> certificate(String folder) {
+        return Map.of("certFile", folder + "/tls.crt", "keyFile", folder + "/tls.key");
+    }
+
+    private Map<String, Object> store(Store store, boolean readOnly) {
+        return switch (store.place()) {
+            case Store.Volume(String claim) ->
+                Map.of(
+                        "volume",
+                        Map.of(
+                                "claimName",
+                                claim,
+                                "path",
+                                mount("store", "persistentVolumeClaim", Map.of("claimName", claim), readOnly)));
+            case Store.S3 s3 -> {
+                Map<String, Object> fields = new TreeMap<>(authority(s3.caSecret()));
+                fields.putAll(Map.of("bucket", s3.bucket(), "prefix", s3.prefix()));
+                s3.pathStyle().ifPresent(style -> fields.put("pathStyle", style));
+                s3.endpoint().ifPresent(endpoint -> fields.put("endpoint", endpoint));
+                s3.region().ifPresent(region -> fields.put("region", region));
+                s3.credentialsSecret()
+                        .ifPresent(name -> fields.putAll(Map.of(
+                                "credentialsSecret",
+                                name,
+                                "credentialsDir",
+                                secret(
+                                        "store",
+                                        name,
+                                        true,
+                                        "AWS_ACCESS_KEY_ID",
+                                        "AWS_SECRET_ACCESS_KEY",
+                                        "AWS_SESSION_TOKEN"))));
+                yield Map.of("s3", fields);
+            }
+        };
+    }
+
+    private Map<String, Object> cluster(MoverTask.Servers servers, MoverUser user) {
+        ClusterKey key = owner.key();
+        Map<String, Object> fields = new TreeMap<>(Map.of(
+                "namespace", key.namespace(),
+                "name", key.name(),
+                "mode", owner.reach().mode().word(),
+                "username", user.username(),
+                "passwordFile", secret("login", Names.moverLogin(key, user).name(), false, PASSWORD) + "/" + PASSWORD,
+                "shards", servers.shards().stream().map(MoverFiles::shard).toList()));
+        if (owner.tlsSecret().isPresent()) {
+            String name = Names.certificates(key).name();
+            // The servers' key leaves their pods only if they let no client in without a certificate.
+            boolean mutual = owner.tls().clientAuth() == Tls.ClientAuth.REQUIRED;
+            String folder = mutual
+                    ? secret("tls", name, false, "trusted.crt", "tls.crt", "tls.key")
+                    : secret("tls", name, false, "trusted.crt");
+            Map<String, Object> tls = new TreeMap<>(mutual ? certificate(folder) : Map.of());
+            tls.putAll(Map.of("serverName", owner.host(), "caFile", folder + "/trusted.crt"));
+            fields.put("tls", tls);
+        }
+        return fields;
+    }
+
+    private static Map<String, Object> shard(MoverTask.Shard shard) {
+        return Map.of(
+                "index", shard.id().index(),
+                "primary", node(shard.primary()),
+                "replicas", shard.replicas().stream().map(MoverFiles::node).toList(),
+                "source", shard.source().value());
+    }
+
+    private static Map<String, Object> node(MoverTask.Node node) {
+        return Map.of(
+                "pod",
+                node.name().value(),
+                "ip",
+                node.ip(),
+                "port",
+                ServerConfig.CLIENT_PORT,
+                "id",
+                node.id().value(),
+                "memoryLimitBytes",
+                node.memoryLimitBytes());
+    }
+}

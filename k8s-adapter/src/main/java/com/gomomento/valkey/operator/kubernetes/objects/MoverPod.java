@@ -1,0 +1,181 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.Toleration;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Builds the Pod of a mover. Like a member's, it passes PodSecurity {@code restricted}, and has its credentials in files only. Its task
+ * is an annotation, because Kubernetes would expand {@code $(NAME)} in an argument or a variable.
+ */
+public final class MoverPod {
+    public static final String CONTAINER = "mover";
+
+    /** Annotation: {@code true} once the user asks for the cut-over. The kubelet shows it to the mover as a file. */
+    public static final String CUT_OVER = Markers.PREFIX + "cut-over";
+
+    /** Label: the cluster's name. Many selectors take every pod with the usual label for a server. */
+    private static final String MOVER_OF = Markers.PREFIX + "mover-of";
+
+    static final String CUT_OVER_FILE = "cut-over";
+    static final String TOKEN = Markers.PREFIX + "token";
+    static final String SOURCES = Markers.PREFIX + "sources";
+    private static final String TASK = Markers.PREFIX + "task";
+
+    private static final long BASE_BYTES = 256L << 20;
+
+    /** A server takes no larger value in one command unless it is told to. */
+    private static final long LARGEST_VALUE = 512L << 20;
+
+    /** A mover has no data, and another one can start on a Kubernetes node that works. */
+    private static final int SECONDS_ON_LOST_NODE = 15;
+
+    private MoverPod() {}
+
+    /** Returns the Secret with the mover's password. */
+    public static Map<String, Object> login(ClusterDeclaration owner, MoverUser user, SecretText password) {
+        return OwnedObjects.object(
+                ResourceKind.SECRET,
+                owner,
+                Names.moverLogin(owner.key(), user),
+                Map.of("type", "Opaque", "data", Map.of(MoverFiles.PASSWORD, OwnedObjects.base64(password.reveal()))));
+    }
+
+    /**
+     * Returns the pod.
+     *
+     * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
+     */
+    public static Map<String, Object> pod(ClusterDeclaration owner, MoverTask task, String image, boolean fixedIds) {
+        MoverUser user = task.job().user();
+        MoverFiles files = new MoverFiles(owner, task);
+        files.mount("tmp", "emptyDir", Map.of(), false);
+        String folder = files.mount(
+                "task",
+                "downwardAPI",
+                Map.of("items", List.of(annotationFile("task.json", TASK), annotationFile(CUT_OVER_FILE, CUT_OVER))),
+                true);
+
+        SortedMap<String, Object> spec = spec(owner, fixedIds);
+        spec.put("volumes", files.volumes());
+        spec.put("containers", List.of(container(image, folder + "/task.json", task, files)));
+        store(task.job()).flatMap(Store::serviceAccountName).ifPresent(name -> spec.put("serviceAccountName", name));
+
+        SortedMap<String, String> labels = new TreeMap<>(owner.podOptions().labels());
+        labels.putAll(Map.of(
+                Markers.APPLICATION,
+                "valkey-mover",
+                MOVER_OF,
+                owner.key().name(),
+                ResourceKind.MOVER_LABEL,
+                user.purpose()));
+        // With this label, the pod would count as a member.
+        labels.remove(Markers.MANAGED_BY);
+        SortedMap<String, String> annotations = new TreeMap<>(owner.podAnnotations());
+        annotations.putAll(Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), CUT_OVER, "false"));
+        PodTemplate.keepOutOfMeshes(labels, annotations);
+
+        Map<String, Object> pod =
+                OwnedObjects.object(ResourceKind.MOVER, owner, Names.mover(owner.key(), user), Map.of("spec", spec));
+        OwnedObjects.metadata(OwnedObjects.withLabels(pod, labels)).put("annotations", annotations);
+        return pod;
+    }
+
+    private static SortedMap<String, Object> spec(ClusterDeclaration owner, boolean fixedIds) {
+        Map<String, Object> security = PodTemplate.podSecurity(fixedIds);
+        // Otherwise the kubelet would change every file of every earlier backup at each start.
+        security.put("fsGroupChangePolicy", "OnRootMismatch");
+        Stream<Toleration> lostNode = Stream.of("not-ready", "unreachable")
+                .map(taint -> new Toleration(
+                        Optional.of("node.kubernetes.io/" + taint),
+                        Optional.of("Exists"),
+                        Optional.empty(),
+                        Optional.of("NoExecute"),
+                        OptionalLong.of(SECONDS_ON_LOST_NODE)));
+
+        return new TreeMap<>(Map.of(
+                "restartPolicy",
+                "Never",
+                "terminationGracePeriodSeconds",
+                15,
+                // Those who hand out cloud credentials mount a token of their own.
+                "automountServiceAccountToken",
+                false,
+                "enableServiceLinks",
+                false,
+                "securityContext",
+                security,
+                "nodeSelector",
+                owner.nodeSelector(),
+                "tolerations",
+                Stream.concat(lostNode, owner.tolerations().stream())
+                        .map(PodTemplate::toleration)
+                        .toList(),
+                "imagePullSecrets",
+                owner.podOptions().imagePullSecrets().stream()
+                        .map(name -> Map.of("name", name))
+                        .toList()));
+    }
+
+    private static Map<String, Object> container(String image, String taskFile, MoverTask task, MoverFiles files) {
+        // It holds one value at a time, and no value is larger than its server.
+        long value = task.servers().stream()
+                .flatMap(servers -> servers.shards().stream())
+                .mapToLong(shard -> shard.primary().memoryLimitBytes())
+                .map(limit -> limit == 0 ? LARGEST_VALUE : Math.min(limit, LARGEST_VALUE))
+                .max()
+                .orElse(0);
+        return Map.of(
+                "name",
+                CONTAINER,
+                "image",
+                image,
+                "imagePullPolicy",
+                "IfNotPresent",
+                "command",
+                List.of("/opt/java/bin/java", "@/opt/valkey-operator/mover.args", taskFile),
+                "resources",
+                Map.of(
+                        "requests", Map.of("cpu", "100m", "memory", "128Mi"),
+                        "limits", Map.of("cpu", "2", "memory", ((BASE_BYTES + 2 * value) >> 20) + "Mi")),
+                "terminationMessagePolicy",
+                "FallbackToLogsOnError",
+                "securityContext",
+                PodTemplate.containerSecurity(),
+                "volumeMounts",
+                files.mounts());
+    }
+
+    private static Map<String, Object> annotationFile(String path, String annotation) {
+        return Map.of("path", path, "fieldRef", Map.of("fieldPath", "metadata.annotations['" + annotation + "']"));
+    }
+
+    private static String sources(MoverTask task) {
+        return task.servers().filter(_ -> task.job() instanceof MoverTask.Take).stream()
+                .flatMap(servers -> servers.shards().stream())
+                .map(shard -> shard.source().value())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Optional<Store> store(MoverTask.Job job) {
+        return switch (job) {
+            case MoverTask.Take take -> Optional.of(take.store());
+            case MoverTask.Delete delete -> Optional.of(delete.store());
+            case MoverTask.Restore restore -> Optional.of(restore.store());
+            case MoverTask.Import _ -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,139 @@
+package com.gomomento.valkey.operator.kubernetes.objects;
+
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.kubernetes.http.Json;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the pod of a mover, and the reports that a mover writes. */
+public final class MoverReader {
+    private static final int LONGEST_MESSAGE = 700;
+
+    private static final Map<String, MoverReport.Stage> STAGES = Map.of(
+            "Checking", MoverReport.Stage.CHECKING,
+            "Copying", MoverReport.Stage.COPYING,
+            "Following", MoverReport.Stage.FOLLOWING,
+            "CuttingOver", MoverReport.Stage.CUTTING_OVER,
+            "Completed", MoverReport.Stage.COMPLETED,
+            "Failed", MoverReport.Stage.FAILED,
+            "Refused", MoverReport.Stage.REFUSED);
+
+    private MoverReader() {}
+
+    /** Returns the mover; empty if the operator can't have made this pod. */
+    public static Optional<Mover> read(KubeObject pod) {
+        KubeObject metadata = pod.metadata();
+        Map<String, String> notes = metadata.texts("annotations");
+        try {
+            return Stream.of(MoverUser.values())
+                    .filter(user ->
+                            user.purpose().equals(metadata.texts("labels").get(ResourceKind.MOVER_LABEL)))
+                    .findFirst()
+                    .map(user -> new Mover(
+                            user,
+                            pod.uid(),
+                            notes.getOrDefault(MoverPod.TOKEN, ""),
+                            Stream.of(notes.getOrDefault(MoverPod.SOURCES, "").split(" "))
+                                    .filter(name -> !name.isEmpty())
+                                    .map(NodeName::new)
+                                    .toList(),
+                            metadata.text("creationTimestamp")
+                                    .map(Instant::parse)
+                                    .orElse(Instant.EPOCH),
+                            metadata.text("deletionTimestamp").map(Instant::parse),
+                            "true".equals(notes.get(MoverPod.CUT_OVER)),
+                            state(pod.at("status"))));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reads a line of a mover's log, or its termination message; empty if that is no report. */
+    public static Optional<MoverReport> report(KubeObject line) {
+        Optional<String> stage = line.text("state")
+                .map(state -> state.equals("Running") ? line.text("phase").orElse("Checking") : state);
+        try {
+            return stage.map(STAGES::get)
+                    .map(known -> new MoverReport(
+                            known,
+                            clipped(line.text("message").orElse("")),
+                            new MoverReport.Progress(
+                                    line.number("keys").orElse(0L),
+                                    line.number("bytes").orElse(0L),
+                                    line.number("totalBytes").orElse(0L),
+                                    line.number("lagBytes").orElse(0L),
+                                    line.number("crossSlotCommands").orElse(0L),
+                                    // The status keeps whole seconds, and must read as it was written.
+                                    line.text("takenAt")
+                                            .map(time -> OffsetDateTime.parse(time)
+                                                    .toInstant()
+                                                    .truncatedTo(ChronoUnit.SECONDS))),
+                            line.flag("clean")));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static MoverReport state(KubeObject status) {
+        KubeObject container = status.objects("containerStatuses").stream()
+                .filter(each -> each.text("name").equals(Optional.of(MoverPod.CONTAINER)))
+                .findFirst()
+                .orElseGet(() -> new KubeObject(Map.of()))
+                .at("state");
+        KubeObject ended = container.at("terminated");
+        if (!ended.isEmpty() || status.text("phase").equals(Optional.of("Failed"))) {
+            return result(ended)
+                    .orElseGet(() -> MoverReport.of(MoverReport.Stage.FAILED, clipped(death(ended, status))));
+        }
+        if (container.has("running")) {
+            return MoverReport.of(MoverReport.Stage.CHECKING, "");
+        }
+        String why = container
+                .at("waiting")
+                .text("message")
+                .or(() -> status.objects("conditions").stream()
+                        .filter(condition -> condition.text("type").equals(Optional.of("PodScheduled")))
+                        .flatMap(condition -> condition.text("message").stream())
+                        .findFirst())
+                .orElse("");
+        return MoverReport.of(MoverReport.Stage.STARTING, clipped(why));
+    }
+
+    private static Optional<MoverReport> result(KubeObject ended) {
+        try {
+            return report(new KubeObject(
+                            Json.read(ended.text("message").orElse("").getBytes(StandardCharsets.UTF_8))))
+                    .filter(MoverReport::isFinal);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String death(KubeObject ended, KubeObject status) {
+        return "the mover ended without a result ("
+                + status.text("reason").or(() -> ended.text("reason")).orElse("Error")
+                + ended.number("exitCode").map(code -> ", exit code " + code).orElse("")
+                + ")"
+                + status.text("message")
+                        .or(() -> ended.text("message"))
+                        .map(words -> ": " + words.strip())
+                        .orElse("");
+    }
+
+    private static String clipped(String message) {
+        String line = message.replaceAll("\\s+", " ");
+        return line.length() <= LONGEST_MESSAGE ? line : line.substring(0, LONGEST_MESSAGE) + "...";
+    }
+}

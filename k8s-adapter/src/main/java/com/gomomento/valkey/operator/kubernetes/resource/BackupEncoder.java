@@ -1,0 +1,154 @@
+package com.gomomento.valkey.operator.kubernetes.resource;
+
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotRange;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes ValkeyBackups, and what the status of a ValkeyCluster says of backups, restores and imports. As in {@link ResourceEncoder}, a null removes a field. */
+public final class BackupEncoder {
+    /** The label of a ValkeyBackup that the schedule has asked for. */
+    static final String SCHEDULED = Markers.PREFIX + "scheduled";
+
+    private BackupEncoder() {}
+
+    /** Returns a ValkeyBackup of the schedule. It has no owner, so that it outlives its cluster. */
+    public static Map<String, Object> scheduled(ClusterKey cluster, String name) {
+        return Map.of(
+                "apiVersion", ValkeyKind.API_VERSION,
+                "kind", ValkeyKind.BACKUP.kind(),
+                "metadata",
+                        Map.of(
+                                "name",
+                                name,
+                                "namespace",
+                                cluster.namespace(),
+                                "labels",
+                                Map.of(SCHEDULED, cluster.name())),
+                "spec", Map.of("clusterRef", cluster.name()));
+    }
+
+    /** Returns the {@code status} of the ValkeyBackup with this name. */
+    public static Map<String, Object> status(String name, BackupStatus status) {
+        Optional<Store> store = status.origin().map(BackupStatus.Origin::store);
+        Map<String, Object> json = new TreeMap<>();
+        json.put("state", word(status.state()));
+        put(json, "message", text(status.message()));
+        put(json, "clusterUID", status.origin().map(BackupStatus.Origin::clusterUid));
+        put(json, "store", store.map(known -> place(known.place())));
+        put(json, "serviceAccountName", store.flatMap(Store::serviceAccountName));
+        put(json, "location", store.map(known -> known.location(name)));
+        put(json, "takenAt", status.content().map(BackupStatus.Content::takenAt).map(Instant::toString));
+        put(json, "keys", status.content().map(BackupStatus.Content::keys));
+        put(json, "bytes", status.content().map(BackupStatus.Content::bytes));
+        put(json, "failures", positive(status.failures()));
+        put(json, "retryAt", status.retryAt().map(Instant::toString));
+        put(json, "leftovers", Optional.of(true).filter(_ -> status.leftovers()));
+        return json;
+    }
+
+    /** Returns slots as {@code 0-99,200}. */
+    public static String slots(SlotSet slots) {
+        return slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(","));
+    }
+
+    /** Adds {@code backup}, {@code restore} and {@code import} to the status of a ValkeyCluster. */
+    static void addTo(Map<String, Object> status, StatusDetails details) {
+        put(status, "backup", details.backup().map(BackupEncoder::summary));
+        for (MoverUser user : List.of(MoverUser.RESTORE, MoverUser.IMPORT)) {
+            put(
+                    status,
+                    user.purpose(),
+                    details.fill().filter(fill -> fill.user() == user).map(BackupEncoder::fill));
+        }
+    }
+
+    static String word(Enum<?> state) {
+        return state.name().charAt(0) + state.name().substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, Object> summary(BackupSummary summary) {
+        Map<String, Object> json = new TreeMap<>();
+        put(json, "lastSuccess", summary.lastSuccess().map(Instant::toString));
+        put(json, "lastBackup", summary.lastBackup());
+        put(json, "next", summary.next().map(Instant::toString));
+        put(json, "lastLoss", summary.lastLoss().map(Instant::toString));
+        return json;
+    }
+
+    private static Map<String, Object> fill(Fill fill) {
+        MoverReport.Progress counts = fill.progress();
+        Map<String, Object> json = new TreeMap<>(Map.of(
+                "state",
+                word(fill.state()),
+                "attempt",
+                fill.attempt().number(),
+                "copiedKeys",
+                counts.keys(),
+                "copiedBytes",
+                counts.bytes()));
+        put(json, "message", text(fill.message()));
+        put(json, "backup", fill.backup());
+        put(json, "takenAt", counts.takenAt().map(Instant::toString));
+        put(json, "slots", fill.lost().map(lost -> slots(lost.slots())));
+        put(
+                json,
+                "shards",
+                fill.lost()
+                        .map(lost -> lost.shards().stream().map(ShardId::index).toList()));
+        put(json, "inputs", text(fill.attempt().inputs()));
+        put(json, "failures", positive(fill.attempt().failures()));
+        put(json, "retryAt", fill.attempt().retryAt().map(Instant::toString));
+        put(json, "totalBytes", positive(counts.totalBytes()));
+        boolean imports = fill.user() == MoverUser.IMPORT;
+        put(json, "lagBytes", Optional.of(counts.lagBytes()).filter(bytes -> imports || bytes > 0));
+        put(
+                json,
+                "crossSlotCommands",
+                Optional.of(counts.crossSlotCommands()).filter(commands -> imports || commands > 0));
+        return json;
+    }
+
+    private static Map<String, Object> place(Store.Place place) {
+        return switch (place) {
+            case Store.Volume(String claim) -> Map.of("volume", Map.of("claimName", claim));
+            case Store.S3 s3 -> {
+                Map<String, Object> json = new TreeMap<>(Map.of("bucket", s3.bucket()));
+                put(json, "pathStyle", s3.pathStyle());
+                put(json, "prefix", text(s3.prefix()));
+                put(json, "endpoint", s3.endpoint());
+                put(json, "region", s3.region());
+                put(json, "credentialsSecretRef", s3.credentialsSecret().map(name -> Map.of("name", name)));
+                put(json, "caSecretRef", s3.caSecret().map(name -> Map.of("name", name)));
+                yield Map.of("s3", json);
+            }
+        };
+    }
+
+    private static Optional<String> text(String text) {
+        return Optional.of(text).filter(_ -> !text.isEmpty());
+    }
+
+    private static Optional<Long> positive(long number) {
+        return Optional.of(number).filter(_ -> number > 0);
+    }
+
+    private static void put(Map<String, Object> json, String name, Optional<?> value) {
+        json.put(name, value.orElse(null));
+    }
+}

@@ -1,0 +1,167 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Writes ValkeyBackups and the pods of movers. A ValkeyBackup has no owner, so each write names the version that was seen. */
+public final class BackupWriter implements BackupPort {
+    private final ApiServer api;
+    private final Mirror mirror;
+    private final OwnedWriter writer;
+    private final MoverImage image;
+
+    public BackupWriter(ApiServer api, Mirror mirror, OwnedWriter writer, MoverImage image) {
+        this.api = api;
+        this.mirror = mirror;
+        this.writer = writer;
+        this.image = image;
+    }
+
+    @Override
+    public ActionResult run(ClusterDeclaration owner, BackupAction action) {
+        ClusterKey key = owner.key();
+        return switch (action) {
+            case BackupAction.Create(String name) -> create(key, name);
+            case BackupAction.WriteStatus write -> write(key, write);
+            case BackupAction.Delete(Backup backup) ->
+                writer.deleteUnchanged(
+                        ResourceKind.BACKUP, name(key, backup), backup.uid(), backup.version(), Map.of());
+            case BackupAction.Start(MoverTask task) -> start(owner, task);
+            case BackupAction.Stop(Mover mover, boolean force) ->
+                writer.delete(
+                        ResourceKind.MOVER,
+                        Names.mover(key, mover.user()),
+                        mover.uid(),
+                        force ? Map.of("gracePeriodSeconds", 0) : Map.of());
+            case BackupAction.CutOver(Mover mover, boolean asked) ->
+                writer.merge(
+                        ResourceKind.MOVER,
+                        Names.mover(key, mover.user()),
+                        "",
+                        new TreeMap<>(Map.of(
+                                "uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked)))),
+                        Map.of());
+        };
+    }
+
+    @Override
+    public List<Backup> orphans(ClusterKey cluster) {
+        List<Backup> unfinished =
+                mirror.backupsOf(cluster).stream().filter(Backup::isUnfinished).toList();
+        // The mirror may lack a cluster that exists, and then its backups must not be given up.
+        return !unfinished.isEmpty()
+                        && api.get(ResourceKind.CLUSTER.path(ObjectName.of(cluster))) instanceof Answer.Reply reply
+                        && reply.notFound()
+                ? unfinished
+                : List.of();
+    }
+
+    @Override
+    public ActionResult write(ClusterKey cluster, BackupAction.WriteStatus write) {
+        Backup backup = write.backup();
+        ObjectName name = name(cluster, backup);
+        ActionResult result = writer.merge(
+                ResourceKind.BACKUP,
+                name,
+                "/status",
+                new TreeMap<>(Map.of("uid", backup.uid(), "resourceVersion", backup.version())),
+                Map.of("status", BackupEncoder.status(backup.name(), write.status())));
+        // After a conflict, the mirror has the newer object, and the next step decides anew.
+        return result instanceof ActionResult.Rejected(String reason)
+                        && !isWrittenInVain(reason)
+                        && !isUnchanged(name, backup)
+                ? new ActionResult.AlreadyDone()
+                : result;
+    }
+
+    private static boolean isWrittenInVain(String reason) {
+        return reason.equals(OwnedWriter.OLD_CRDS) || reason.endsWith(OwnedWriter.UNDONE);
+    }
+
+    private boolean isUnchanged(ObjectName name, Backup backup) {
+        return mirror.backups
+                .get(name)
+                .filter(now -> now.resourceVersion().equals(backup.version()))
+                .isPresent();
+    }
+
+    private ActionResult create(ClusterKey cluster, String name) {
+        Answer answer = api.post(
+                ResourceKind.BACKUP.path(cluster.namespace()) + OwnedWriter.MANAGER,
+                BackupEncoder.scheduled(cluster, name));
+        if (answer instanceof Answer.Reply reply && reply.successful()) {
+            mirror.backups.written(reply.body(), System.nanoTime());
+        }
+        return answer instanceof Answer.Reply reply && reply.alreadyExists()
+                ? new ActionResult.AlreadyDone()
+                : answer.asResult();
+    }
+
+    private ActionResult start(ClusterDeclaration owner, MoverTask task) {
+        Optional<Backup> subject = switch (task.job()) {
+            case MoverTask.Take take -> Optional.of(take.backup());
+            case MoverTask.Delete delete -> Optional.of(delete.backup());
+            case MoverTask.Restore _, MoverTask.Import _ -> Optional.empty();
+        };
+        if (subject.isPresent()) {
+            ObjectName name = name(owner.key(), subject.get());
+            Answer answer = writer.fetch(ResourceKind.BACKUP, name);
+            if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+                return answer.asResult();
+            }
+            if (!reply.body().resourceVersion().equals(subject.get().version())) {
+                return new ActionResult.AlreadyDone();
+            }
+        }
+        return image.get()
+                .map(known -> create(owner, task, known))
+                .orElseGet(() -> new ActionResult.Rejected(
+                        "the operator can't read the image of its own pod; set moverImage in its ConfigMap"));
+    }
+
+    private ActionResult create(ClusterDeclaration owner, MoverTask task, String known) {
+        MoverUser user = task.job().user();
+        if (task.servers().isPresent()) {
+            ActionResult login = writer.apply(
+                    ResourceKind.SECRET,
+                    owner,
+                    Names.moverLogin(owner.key(), user),
+                    MoverPod.login(owner, user, task.servers().get().password()));
+            if (login instanceof ActionResult.Rejected || login instanceof ActionResult.Unknown) {
+                return login;
+            }
+        }
+        return switch (PodCreation.withAllowedIds(fixedIds -> writer.create(
+                ResourceKind.MOVER,
+                owner,
+                Names.mover(owner.key(), user),
+                MoverPod.pod(owner, task, known, fixedIds)))) {
+            case OwnedWriter.Creation.Made _ -> new ActionResult.Applied();
+            case OwnedWriter.Creation.Existed _ -> new ActionResult.AlreadyDone();
+            case OwnedWriter.Creation.Failed(ActionResult result) -> result;
+        };
+    }
+
+    private static ObjectName name(ClusterKey cluster, Backup backup) {
+        return new ObjectName(cluster.namespace(), backup.name());
+    }
+}

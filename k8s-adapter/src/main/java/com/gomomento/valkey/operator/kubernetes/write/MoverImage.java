@@ -1,0 +1,45 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** The image of movers. Unless it is configured, it is the operator's own, so that the two are always of one release. */
+public final class MoverImage {
+    private final ApiServer api;
+    private volatile Optional<String> image = Optional.empty();
+    private volatile Optional<ObjectName> ownPod = Optional.empty();
+
+    public MoverImage(ApiServer api) {
+        this.api = api;
+    }
+
+    public void set(String configured) {
+        image = Optional.of(configured);
+    }
+
+    public void takeFrom(ObjectName pod) {
+        ownPod = Optional.of(pod);
+    }
+
+    /** Returns the image. The operator's pod is read when the first mover needs it. */
+    Optional<String> get() {
+        if (image.isEmpty()) {
+            image = ownPod.flatMap(this::read);
+        }
+        return image;
+    }
+
+    private Optional<String> read(ObjectName pod) {
+        return api.get(ResourceKind.POD.path(pod)) instanceof Answer.Reply reply && reply.successful()
+                ? reply.body().at("spec").objects("containers").stream()
+                        // A webhook may have put another container first.
+                        .min(Comparator.comparing(
+                                container -> !container.text("name").orElse("").endsWith("operator")))
+                        .flatMap(container -> container.text("image"))
+                : Optional.empty();
+    }
+}

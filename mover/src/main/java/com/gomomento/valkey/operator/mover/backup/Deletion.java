@@ -17,20 +17,22 @@ public final class Deletion {
     /** Returns when nothing of the backup is left. */
     public void run() {
         try (Store store = Store.open(task.store())) {
-            Folder folder = new Folder(store, task);
-            folder.deleteManifest();
-            Set<String> runs = folder.runs();
-            runs.forEach(run -> folder.unmark(run, Folder.RUNNING));
-            // A run that was finishing may write its manifest at any time. It then looks for its files, and takes the
-            // manifest back.
-            folder.deleteManifest();
-            runs.forEach(folder::remove);
-            folder.deleteManifest();
-            if (!folder.runs().isEmpty()) {
-                throw new Failure(
-                        folder.location() + " still has files of the backup; another mover may be writing them");
-            }
-            folder.deleteIfEmpty();
+            delete(new Folder(store, task));
         }
+    }
+
+    static void delete(Folder folder) {
+        folder.deleteManifest();
+        Set<String> runs = folder.runs();
+        runs.forEach(run -> folder.unmark(run, Folder.RUNNING));
+        // A run that was finishing may write its manifest at any time. It then looks for its files, and takes the
+        // manifest back.
+        folder.deleteManifest();
+        runs.forEach(folder::remove);
+        folder.deleteManifest();
+        if (!folder.runs().isEmpty()) {
+            throw new Failure(folder.location() + " still has files of the backup; another mover may be writing them");
+        }
+        folder.deleteIfEmpty();
     }
 }

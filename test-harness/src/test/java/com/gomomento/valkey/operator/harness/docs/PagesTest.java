@@ -116,7 +116,7 @@ class PagesTest {
                 "text", "docs/(user/MESSAGES|dev/EMBEDDING)\\.md", // MessagesTest, SimulationTest; elsewhere the output
                 // of commands
                 "java", "docs/dev/EMBEDDING\\.md", // SimulationTest
-                "json", "docs/user/LOGGING\\.md"); // LoggingPageTest
+                "json", "docs/user/(LOGGING|BACKUP_FORMAT)\\.md"); // LoggingPageTest, ManifestTest
         List<String> untested = new ArrayList<>();
         for (String page : Pages.all()) {
             List<Pages.Block> blocks = new ArrayList<>(Pages.blocks(page));

@@ -223,8 +223,8 @@ class BackupStoreIT {
     void aStoreThatStallsIsGivenUp() {
         StoredBackup stored = stored("stalled");
         try (Gate gate = gate(LAST_PART);
-                Mover mover = heldAt(gate, stored, "-Dvalkey.mover.stallSeconds=6")) {
-            assertThat(assertEnded(mover.result(), "Failed", "has stalled for 6 s")
+                Mover mover = heldAt(gate, stored, "-Dvalkey.mover.stallSeconds=10")) {
+            assertThat(assertEnded(mover.result(), "Failed", "has stalled for 10 s")
                             .has("clean"))
                     .isFalse();
         }

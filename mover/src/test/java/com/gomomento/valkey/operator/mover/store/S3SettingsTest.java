@@ -1,0 +1,65 @@
+package com.gomomento.valkey.operator.mover.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class S3SettingsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "store.example:9000, https://store.example:9000, us-east-1",
+        "' HTTP://Store.Example/ ', http://store.example, us-east-1",
+        "'http://[::1]:8333', 'http://[::1]:8333', us-east-1",
+        "https://example.com/storage/s3/, https://example.com/storage/s3, us-east-1",
+        "s3.eu-central-003.example.com, https://s3.eu-central-003.example.com, eu-central-003",
+        "https://s3-us-gov-west-1.example.com, https://s3-us-gov-west-1.example.com, us-gov-west-1"
+    })
+    void endpointsAreTakenAsPeopleWriteThem(String written, String meant, String region) {
+        assertThat(S3Clients.endpoint(written)).hasToString(meant);
+        assertThat(S3Clients.region(
+                        Optional.empty(), Optional.of(S3Clients.endpoint(written)), Optional.of("the pod's")))
+                .isEqualTo(region);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "s3://bucket",
+                "https://",
+                "a b",
+                "https://key:hunter2@example.com",
+                "example.com:99999",
+                "example.com?x"
+            })
+    void otherEndpointsAreRefusedWithoutBeingRepeated(String written) {
+        assertThatThrownBy(() -> S3Clients.endpoint(written))
+                .isInstanceOf(Refusal.class)
+                .hasMessageNotContaining("hunter2")
+                .hasNoCause();
+    }
+
+    @Test
+    void theSpecsRegionComesBeforeThePods() {
+        assertThat(S3Clients.region(Optional.of("auto"), Optional.empty(), Optional.of("eu-west-1")))
+                .isEqualTo("auto");
+        assertThat(S3Clients.region(Optional.empty(), Optional.empty(), Optional.of("eu-west-1")))
+                .isEqualTo("eu-west-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1L << 30, 200L << 30, Long.MAX_VALUE})
+    void partsHoldATebibyteWhateverWasExpected(long expected) {
+        assertThat(IntStream.rangeClosed(1, S3Upload.MOST_PARTS)
+                        .mapToLong(part -> S3Upload.partSize(part, expected))
+                        .sum())
+                .isGreaterThan(1L << 40);
+        assertThat(S3Upload.partSize(S3Upload.MOST_PARTS / 2, expected)).isEqualTo(S3Upload.partSize(1, expected));
+    }
+}

@@ -1,0 +1,45 @@
+package com.gomomento.valkey.operator.mover.task;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProgressTest {
+    private final List<String> lines = new ArrayList<>();
+    private final Progress progress = new Progress(lines::add);
+
+    @Test
+    void aReportComesWithANewPhaseOrWithATickAfterAChange() {
+        progress.phase(Progress.Phase.COPYING);
+        progress.tick();
+        progress.add(2, 30);
+        assertThat(lines).hasSize(1);
+        progress.tick();
+        assertThat(lines)
+                .hasSize(2)
+                .last()
+                .isEqualTo("{\"state\":\"Running\",\"phase\":\"Copying\",\"keys\":2,\"bytes\":30}");
+        progress.phase(Progress.Phase.FOLLOWING);
+        for (int second = 0; second < 10; second++) {
+            progress.add(1, 1);
+            progress.tick();
+        }
+        assertThat(lines).hasSize(5);
+    }
+
+    /** Kubernetes would cut a longer one, which would be no JSON. */
+    @Test
+    void theFinalReportIsShortAndTheLast() {
+        progress.message("🔑\n".repeat(5000));
+        String report = progress.finish(Progress.Outcome.REFUSED);
+        progress.phase(Progress.Phase.COPYING);
+        assertThat(lines).containsExactly(report);
+        assertThat(report.getBytes(UTF_8)).hasSizeLessThan(3000);
+        assertThat(Fields.parse(report.getBytes(UTF_8), "").text("message"))
+                .startsWith("🔑")
+                .endsWith("...");
+    }
+}

@@ -51,6 +51,16 @@ starts() {
         bash -c 'ip link set lo up && . "$0" && exec_image "$@"' "$ROOT/test-harness/release/oci.sh" "$archive" "$root" "$@"
 }
 
+# mover_says WORDS STORE [WORD...]: the mover deletes a backup in the store, as a user that the image does not know.
+mover_says() {
+    jq -n --argjson store "$2" '{action: "delete", backup: {name: "none", id: "none"}, $store}' >"$root/tmp/task.json"
+    echo none | tee "$root"/tmp/AWS_{ACCESS_KEY_ID,SECRET_ACCESS_KEY} >/dev/null
+    # shellcheck disable=SC2016 # the inner shell's parameters
+    { AWS_EC2_METADATA_DISABLED=true unshare --net --mount sh -c 'ip link set lo up && mount -t proc proc "$0/proc" &&
+        mount --rbind /dev "$0/dev" && exec timeout 600 chroot --userspec=4711:0 "$0" "$@"' "$root" "${@:3}" \
+        /opt/java/bin/java @/opt/valkey-operator/mover.args /tmp/task.json || true; } 2>&1 | tee /dev/stderr | tail -n 1 | grep -F "$1"
+}
+
 # description ARCHIVE ROOT: the names of Debian's files have versions, which may change between two builds.
 description() {
     config_of "$1" | jq -S '{architecture, os} + (.config | {User, Entrypoint, Env: (.Env | sort)})'
@@ -77,6 +87,8 @@ check "its package database has glibc and Java" knows_packages
 check "every native library belongs to a package" every_library_has_a_package
 check "it has the licences" has_licences
 check "it has GLIDE for its architecture, and no other" has_its_glide
+check "the operator's class path has nothing of the mover" test "$(grep -c mover "$root/opt/valkey-operator/java.args")" = 0
+check "its Java trusts public CAs, such as that of S3" grep -aq "Amazon Root CA" "$root/opt/java/lib/security/cacerts"
 emulator=()
 while [ $# -gt 0 ]; do
     case $1 in
@@ -89,4 +101,8 @@ while [ $# -gt 0 ]; do
 done
 [ ${#emulator[@]} = 0 ] || cp "$(command -v "qemu-$cpu-static")" "$root/qemu"
 check "it starts with its AOT cache on ${emulator[2]:-this CPU}" starts "${emulator[@]}"
+check "its mover works on a volume" mover_says Completed '{"volume": {"claimName": "none", "path": "/tmp"}}' "${emulator[@]}"
+# Nothing listens in its network. Under qemu, loading the SDK would take long.
+[ "$architecture" != "$(dpkg --print-architecture)" ] || check "its mover has all that a request to S3 needs" \
+    mover_says "can't be reached" '{"s3": {"bucket": "none", "endpoint": "https://127.0.0.1:9000", "credentialsDir": "/tmp"}}'
 finish

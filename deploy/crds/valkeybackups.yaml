@@ -68,7 +68,7 @@ spec:
                   enum: [Pending, Running, Completed, Failed]
                 message:
                   type: string
-                  description: What the backup waits for, or why it has failed.
+                  description: How far the backup is, what it waits for, or why it has failed.
                 takenAt:
                   type: string
                   format: date-time
@@ -128,4 +128,4 @@ spec:
                   description: When the next attempt begins, after a failure.
                 leftovers:
                   type: boolean
-                  description: Whether a failed attempt may have left files in the store, which the operator has yet to delete.
+                  description: Whether the operator has yet to delete files, because the backup has failed or expired.

@@ -789,8 +789,9 @@ spec:
                     retention:
                       type: object
                       description: >-
-                        Which backups the operator deletes, with their files. It never deletes the newest completed backup, nor those from
-                        before a loss of data. If it is not set, nothing is deleted.
+                        The operator deletes the backups beyond count and those older than maxAge, with their files, also those that you
+                        have started. It spares the newest completed backup, and those from before a loss of data.
+                        If it is not set, nothing is deleted.
                       properties:
                         count:
                           type: integer
@@ -813,13 +814,14 @@ spec:
                       type: string
                       description: >-
                         What happens to a shard that has lost all its copies. With Empty, it comes back without keys. With Restore, it is
-                        refilled from the newest backup. With Wait, its slots are not served until you choose one of the other two. Default: Empty.
+                        refilled from the newest backup, if there is one. With Wait, its slots are not served until you choose one of the
+                        other two. Default: Empty.
                       enum: [Empty, Restore, Wait]
                 bootstrap:
                   type: object
                   description: >-
-                    The data that a new cluster begins with. Until it has arrived, the commands of clients fail with NOPERM. It can only be
-                    set when the cluster is created; it can be corrected or removed later.
+                    The data that a new cluster begins with. Until it has arrived, commands on keys fail with NOPERM. It can only be set
+                    when the cluster is created. It can be corrected later, and removed once the data has arrived.
                   x-kubernetes-validations:
                     - rule: has(self.restore) != has(self.__import__)
                       messageExpression: >-
@@ -1119,11 +1121,13 @@ spec:
                   properties: &progress
                     state:
                       type: string
-                      description: The state in one word. Only an import can be Following, which means that it repeats the source's writes.
+                      description: >-
+                        The state in one word. An import is Following while it repeats the source's writes. Failed means that another
+                        attempt would not help.
                       enum: [Pending, Running, Following, Completed, Failed]
                     message:
                       type: string
-                      description: What it waits for, or why it has failed.
+                      description: How far it is, what it waits for, or why it has failed.
                     backup:
                       type: string
                       description: Name of the backup that is restored.
@@ -1145,10 +1149,10 @@ spec:
                     failures:
                       type: integer
                       format: int32
-                      description: Number of attempts that have failed.
+                      description: Number of attempts in a row that have failed.
                     inputs:
                       type: string
-                      description: For the operator. It shows whether the spec has changed since the attempt began.
+                      description: For the operator. It shows whether the spec or a primary has changed since the attempt began.
                     retryAt:
                       type: string
                       format: date-time

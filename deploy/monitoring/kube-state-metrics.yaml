@@ -64,6 +64,11 @@ spec:
           each:
             type: Gauge
             gauge: {path: [status, restore, copiedKeys]}
+        - name: restore_copied_bytes
+          help: Bytes that the restore has read.
+          each:
+            type: Gauge
+            gauge: {path: [status, restore, copiedBytes]}
         - name: import_state
           help: 1 for the present state of an import.
           each:
@@ -79,6 +84,11 @@ spec:
           each:
             type: Gauge
             gauge: {path: [status, import, copiedKeys]}
+        - name: import_copied_bytes
+          help: Bytes that the import has read.
+          each:
+            type: Gauge
+            gauge: {path: [status, import, copiedBytes]}
         - name: import_lag_bytes
           help: Bytes that the import is behind its source.
           each:

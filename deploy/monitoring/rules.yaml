@@ -3,7 +3,7 @@ groups:
   - name: valkey
     rules:
       # This also finds a cluster without any status, and one that goes from one bad state to the next. A new cluster is
-      # not stuck while keys arrive, nor while its import follows the source, which may last for days.
+      # not stuck while data arrives, nor while its import follows the source, which may last for days.
       - alert: ValkeyClusterNotActive
         expr: >-
           max by (namespace, cluster_name) (valkey_cluster_created)
@@ -11,8 +11,8 @@ groups:
           unless on (namespace, cluster_name) (
             valkey_cluster_state{state="Creating"} == 1 and on (namespace, cluster_name) (
               valkey_cluster_import_state{state="Following"} == 1
-              or delta(valkey_cluster_import_copied_keys[5m]) > 0
-              or delta(valkey_cluster_restore_copied_keys[5m]) > 0))
+              or delta(valkey_cluster_import_copied_keys[5m]) > 0 or delta(valkey_cluster_import_copied_bytes[5m]) > 0
+              or delta(valkey_cluster_restore_copied_keys[5m]) > 0 or delta(valkey_cluster_restore_copied_bytes[5m]) > 0))
         for: 15m
         labels: {severity: critical}
         annotations:
@@ -39,7 +39,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A backup of {{ $labels.namespace }}/{{ $labels.cluster_name }} was due more than an hour ago; check that the operator runs"
-      # The count also finds attempts that fail again and again, with the state Running in between.
+      # The count also finds attempts that fail again and again, which are Pending and Running by turns.
       - alert: ValkeyRestoreFailed
         expr: >-
           max by (namespace, cluster_name) (

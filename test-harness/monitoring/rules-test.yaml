@@ -144,7 +144,7 @@ tests:
         values: 1x60
       - series: 'valkey_cluster_state{namespace="shop",cluster_name="cache",state="Creating"}'
         values: 1x60
-      - series: 'valkey_cluster_restore_copied_keys{namespace="shop",cluster_name="cache"}'
+      - series: 'valkey_cluster_restore_copied_bytes{namespace="shop",cluster_name="cache"}'
         values: 0+1000x30 30000x30
     promql_expr_test:
       - expr: *ValkeyClusterNotActive

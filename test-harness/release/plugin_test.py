@@ -110,14 +110,18 @@ class Plugin(unittest.TestCase):
             "Restore: Running, backup b1, taken at 03:00, slots 0-99, 7 keys, 33 %": {"restore": {
                 "state": "Running", "backup": "b1", "takenAt": "03:00", "slots": "0-99", "copiedKeys": 7,
                 "copiedBytes": 1, "totalBytes": 3}},
-            "Restore: Failed, next attempt at 04:00: no such bucket": {"restore": {
-                "state": "Failed", "retryAt": "04:00", "message": "no such bucket", "slots": ""}},
+            "Restore: Pending, next attempt at 04:00: no such bucket": {"restore": {
+                "state": "Pending", "retryAt": "04:00", "message": "no such bucket", "slots": ""}},
             "Import: Running": {"import": {"state": "Running", "totalBytes": 0, "crossSlotCommands": 0, "message": ""}},
             "Import: Following, 0 bytes behind, 2 commands across slots": {"import": {
                 "state": "Following", "lagBytes": 0, "crossSlotCommands": 2}}}
         for line, status in cases.items():
             self.given({}, status)
             self.assertEqual([line, ""], self.run_plugin("status", "orders")[1:3])
+
+    def test_status_does_not_repeat_a_message(self) -> None:
+        self.given({}, {"message": "a pod is Pending; a file is damaged", "restore": {"state": "Failed", "message": "a file is damaged"}})
+        self.assertEqual(["a pod is Pending; a file is damaged", "Restore: Failed"], self.run_plugin("status", "orders")[1:3])
 
     def test_no_command_takes_the_mover_for_a_server(self) -> None:
         server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}

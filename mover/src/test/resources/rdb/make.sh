@@ -20,6 +20,10 @@ start() {
     wait_for 10 "the server" test -S "$work/socket"
 }
 
+takes_a_key() {
+    [ "$(cli set clustered text)" = OK ]
+}
+
 # save NAME
 save() {
     cli save >/dev/null
@@ -47,6 +51,12 @@ done
 for version in "${SERVER_VERSIONS[@]}"; do
     policy=allkeys-lfu everything "valkey-$version" in_root "$(server_folder "$version")/root" valkey-server
 done
+
+# A node of a cluster announces each slot before its keys.
+start "$redis" --cluster-enabled yes --bind 127.0.0.1 --cluster-port 26399
+cli cluster addslotsrange 0 16383 >/dev/null
+wait_for 10 "the cluster" takes_a_key
+save redis-cluster
 
 # What Valkey can't hold.
 start "$redis"

@@ -184,7 +184,7 @@ final class Check {
             this.copyEnds = copyEnds;
             this.heartbeat = new Heartbeat(target);
             // Evictions of what an earlier attempt has left behind say nothing about this one.
-            target.allowEvictions();
+            target.allowEvictions(100);
         }
 
         @Override

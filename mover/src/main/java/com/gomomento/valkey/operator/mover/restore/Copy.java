@@ -23,13 +23,17 @@ final class Copy implements Scan.Visitor {
 
     private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
 
+    /** A cache that was full to the byte does not quite fit a server of its size, because the mover's connection takes memory, too. */
+    private static final int EVICTABLE_PERCENT = 1;
+
     /**
      * The keys that did not arrive, for good reasons.
      *
      * @param expired their TTL had passed
      * @param taken a key of that name was there
+     * @param evicted the servers made room by their eviction policy
      */
-    record Skipped(long expired, long taken) {}
+    record Skipped(long expired, long taken, long evicted) {}
 
     private final Target target;
     private final boolean refill;
@@ -53,10 +57,9 @@ final class Copy implements Scan.Visitor {
 
     Skipped run(List<Part> parts, Check.Findings findings) {
         try {
-            if (refill) {
-                // A cache that was full is as good again if it drops some keys.
-                target.allowEvictions();
-            } else {
+            // A refill shares its servers with live keys, and a cache that drops some is better than an empty one.
+            target.allowEvictions(refill ? 100 : EVICTABLE_PERCENT);
+            if (!refill) {
                 empty();
             }
             findings.libraries().forEach(this::load);
@@ -70,7 +73,7 @@ final class Copy implements Scan.Visitor {
         } catch (IOException e) {
             throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
         }
-        return new Skipped(expired, target.takenKeys());
+        return new Skipped(expired, target.takenKeys(), target.evictedKeys());
     }
 
     /** Flushes in the background, because a primary that blocks for long is failed over. The memory is needed back all the same. */
@@ -165,7 +168,7 @@ final class Copy implements Scan.Visitor {
                 found += counts.number("keys") - counts.number("expires");
             }
         }
-        long expected = lasting - target.takenKeys();
+        long expected = lasting - target.takenKeys() - target.evictedKeys();
         if (found < expected) {
             throw new Failure("the servers hold " + found + " of the " + expected
                     + " restored keys without a TTL, so somebody else has deleted keys");

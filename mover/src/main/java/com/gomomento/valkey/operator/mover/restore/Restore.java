@@ -63,6 +63,9 @@ public final class Restore {
             notes.add(keys(skipped.taken())
                     + (refill ? " existed already and stayed" : " came again in a later file, and the first file won"));
         }
+        if (skipped.evicted() > 0) {
+            notes.add("the servers are full and have evicted " + keys(skipped.evicted()));
+        }
         if (!findings.disputed().isEmpty()) {
             notes.add("the files differ in the function libraries " + String.join(", ", findings.disputed())
                     + ", and the first file won");

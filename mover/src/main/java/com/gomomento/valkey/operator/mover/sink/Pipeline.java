@@ -58,6 +58,7 @@ final class Pipeline implements AutoCloseable {
     private List<Sent> open = new ArrayList<>();
     private long openBytes;
     private long sentBytes;
+    private long restoredKeys;
     private int database;
 
     Pipeline(Primary primary, Connection connection, LongSupplier mark) {
@@ -78,6 +79,10 @@ final class Pipeline implements AutoCloseable {
 
     long sentBytes() {
         return sentBytes;
+    }
+
+    long restoredKeys() {
+        return restoredKeys;
     }
 
     long takenKeys() {
@@ -126,6 +131,7 @@ final class Pipeline implements AutoCloseable {
         } catch (IOException e) {
             throw broken(e);
         }
+        restoredKeys++;
         written(new Sent.Restore(key), key.name().length + key.value().length() + 8 * WORD_BYTES);
     }
 

@@ -28,7 +28,7 @@ public final class Target implements AutoCloseable {
     private final List<Pipeline> pipelines = new ArrayList<>();
     private final List<Watch> watches = new ArrayList<>();
     private final int[] owners = new int[SlotSet.COUNT];
-    private boolean mayEvict;
+    private int evictablePercent;
     private volatile long mark;
 
     private Target() {
@@ -105,9 +105,18 @@ public final class Target implements AutoCloseable {
         return primaries().stream().mapToLong(Primary::largestValue).max().orElse(0);
     }
 
-    /** Lets the servers evict keys from now on. Otherwise {@link #verify} refuses to go on once one has. */
-    public void allowEvictions() {
-        mayEvict = true;
+    /**
+     * Lets each server evict some keys. Without it, {@link #verify} refuses to go on after the first.
+     *
+     * @param percent of the keys that {@link #restore} has sent to that server; 100 for any number
+     */
+    public void allowEvictions(int percent) {
+        evictablePercent = percent;
+    }
+
+    /** Returns how many keys the servers have evicted since the login, as of the last {@link #verify}. */
+    public long evictedKeys() {
+        return watches.stream().mapToLong(Watch::evicted).sum();
     }
 
     /** Throws a {@link Refusal} if the key's primary lacks its database, or can't hold its type or its size. Nothing is sent. */
@@ -200,12 +209,12 @@ public final class Target implements AutoCloseable {
     }
 
     /**
-     * Awaits all commands, and makes sure that each primary still has its role and its slots, and has evicted nothing. It also keeps idle
+     * Awaits all commands, and makes sure that each primary still has its role and its slots, and has evicted no more than it may. It also keeps idle
      * connections open, so it should be called every few seconds, outside {@code MULTI}.
      */
     public void verify() {
         await();
-        watches.forEach(watch -> watch.verify(mayEvict));
+        watches.forEach(watch -> watch.verify(evictablePercent));
     }
 
     /** Returns when the replicas have all that was sent here, and {@link #verify} has passed after that. The wait is bounded. */

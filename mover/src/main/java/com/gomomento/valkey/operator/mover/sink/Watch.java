@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** Watches what no reply to a write shows: a primary's role and slots, its evictions, and its replicas. */
 final class Watch {
@@ -26,6 +27,8 @@ final class Watch {
     private final int replicas;
     private final long mostAhead;
     private long pacedAt;
+    private long evicted;
+    private OptionalLong absentSince = OptionalLong.empty();
 
     /** Takes the slots that the primary must keep. */
     Watch(Pipeline pipeline, SlotSet slots) {
@@ -47,17 +50,23 @@ final class Watch {
         }
     }
 
-    void verify(boolean mayEvict) {
+    /** Returns how many keys the server has evicted since the login, as of the last {@link #verify}. */
+    long evicted() {
+        return evicted;
+    }
+
+    void verify(int evictablePercent) {
         Cluster.Node node = primary.shard().primary();
         try {
             SlotSet lost = slots.minus(Servers.slots(primary.mode(), node, pipeline::ask));
             if (!lost.isEmpty()) {
                 throw new Failure(lost.size() + " slots have left pod " + node.pod() + ", or are leaving it");
             }
-            long evicted = info("stats").number("evicted_keys");
-            // Any change counts, since CONFIG RESETSTAT may have come in between.
-            if (!mayEvict && evicted != primary.evictedKeys() && evicted != 0) {
-                throw primary.tooSmall("has evicted keys");
+            long total = info("stats").number("evicted_keys");
+            // It falls only by CONFIG RESETSTAT.
+            evicted = total < primary.evictedKeys() ? total : total - primary.evictedKeys();
+            if (evictablePercent < 100 && evicted * 100 > pipeline.restoredKeys() * evictablePercent) {
+                throw primary.tooSmall("has evicted " + evicted + " keys");
             }
         } catch (IOException e) {
             throw Servers.lost(node, e);
@@ -70,16 +79,8 @@ final class Watch {
             long limit = REPLICAS_LIMIT
                     .plusSeconds(info("memory").number("used_memory") / SLOWEST_COPY)
                     .toNanos();
-            long allSeen = start;
             while (!caughtUp()) {
-                long now = System.nanoTime();
-                if (info("replication").number("connected_slaves") >= replicas) {
-                    allSeen = now;
-                }
-                if (now - allSeen > ABSENCE_LIMIT.toNanos()) {
-                    throw new Failure("a replica of pod " + primary.pod() + " is not connected");
-                }
-                if (now - start > limit) {
+                if (System.nanoTime() - start > limit) {
                     throw new Failure("a replica of pod " + primary.pod() + " has not caught up in "
                             + Duration.ofNanos(limit).toSeconds() + " s");
                 }
@@ -92,8 +93,16 @@ final class Watch {
     /** {@code WAIT} covers the writes of its own connection, and counts no replica that is still making its first copy. */
     private boolean caughtUp() {
         try {
-            return replicas == 0
+            boolean caughtUp = replicas == 0
                     || pipeline.ask("WAIT", Integer.toString(replicas), "1000").number() >= replicas;
+            if (caughtUp || info("replication").number("connected_slaves") >= replicas) {
+                absentSince = OptionalLong.empty();
+            } else if (absentSince.isEmpty()) {
+                absentSince = OptionalLong.of(System.nanoTime());
+            } else if (System.nanoTime() - absentSince.getAsLong() > ABSENCE_LIMIT.toNanos()) {
+                throw new Failure("a replica of pod " + primary.pod() + " is not connected");
+            }
+            return caughtUp;
         } catch (IOException e) {
             throw Servers.lost(primary.shard().primary(), e);
         }

@@ -27,8 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Whatever breaks half way, the restore is not Completed, and the next one is. */
+@Execution(ExecutionMode.CONCURRENT)
 class RestoreFaultsIT {
 
     private static final int KEYS = 20_000;
@@ -139,6 +142,11 @@ class RestoreFaultsIT {
         replica.thaw();
         Mover.assertEnded(report.join(), "Completed");
         assertWhole();
+    }
+
+    @Test
+    void aLostReplicaFailsIt() {
+        Mover.assertEnded(runWithHalfWay(replica::kill), "Failed", "a replica of pod server-1 is not connected");
     }
 
     @Test

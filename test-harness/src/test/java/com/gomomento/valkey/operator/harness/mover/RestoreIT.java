@@ -195,6 +195,27 @@ class RestoreIT {
     }
 
     @Test
+    void whatIsLeftOutIsSaid(@TempDir Path store) throws IOException {
+        String code = "#!lua name=greetings\nserver.register_function('hello', function() return 'other' end)";
+        String file = "VALKEY080"
+                + "\367\201\0\0\0\0\0\0\0\0\2\2\0" // a module's own data
+                + "\365\100" + (char) code.length() + code
+                + "\363\3job\1\114\344\114\344" // an import of slot 3300, which has the key b
+                + "\0\1b\4half\0\1c\5whole";
+        Restores.writeFile(store.resolve("odd.rdb"), file.getBytes(StandardCharsets.ISO_8859_1));
+        Files.copy(SAMPLES.resolve("redis-7.2.11.rdb"), store.resolve("first.rdb"));
+        Files.copy(SAMPLES.resolve("redis-cluster.rdb"), store.resolve("cluster.rdb"));
+        assertEnds(
+                ofFiles(single9, store, "first.rdb", "odd.rdb", "cluster.rdb"),
+                "Completed",
+                "libraries greetings, and the first file won",
+                "left out (AAAAAAAAA)",
+                "still importing");
+        assertThat(nine.call("MGET", "b", "c", "clustered").lines()).containsExactly("", "whole", "text");
+        assertThat(nine.call("FCALL", "hello", "0")).isEqualTo("hello");
+    }
+
+    @Test
     void whatHasExpiredSinceStaysAway(@TempDir Path store) throws IOException {
         ok(nine, "FLUSHALL");
         ok(nine, "SET", "stays", "1");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What fits is not refused, and what does not fit is never Completed. */
+/** What fits is not refused, and what does not fit is never Completed. A cache may lose 1 % of its keys. */
 class RestoreMemoryIT {
 
     private final ValkeyServers servers = new ValkeyServers();
@@ -33,24 +33,24 @@ class RestoreMemoryIT {
         servers.close();
     }
 
-    private MoverCluster limited(Release release, String policy) {
+    private MoverCluster limited(Release release, String maxmemory, String policy) {
         // In the background, a server evicts far more large values than it must.
         servers.with("lazyfree-lazy-eviction no");
-        return MoverCluster.standalone(servers.with("maxmemory 8mb").with("maxmemory-policy " + policy), release, 0);
+        return MoverCluster.standalone(
+                servers.with("maxmemory " + maxmemory).with("maxmemory-policy " + policy), release, 0);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             V9_1 | redis.call('SET', 'key:' .. n, string.rep('x', 100))
             V8_1 | redis.call('SET', 'key:' .. n, string.rep('x', 1000), 'EX', 9999)
-            V9_1 | redis.call('SET', n, n)
-            V9_1 | redis.call('HSET', 'key:' .. math.floor(n / 10), n, 'value')
-            V9_1 | redis.call('ZADD', 'key:' .. math.floor(n / 200), n, n)
-            V8_1 | redis.call('SADD', 'key:' .. math.floor(n / 600), 'm' .. n)
-            V9_1 | redis.call('RPUSH', 'key:' .. math.floor(n / 500), string.rep('x', 50))
+            V9_1 | redis.call('HSET', 'key:' .. math.floor(n / 15), n, string.rep('x', 60))
+            V9_1 | redis.call('ZADD', 'key:' .. math.floor(n / 200), n, n .. string.rep('x', 100))
+            V8_1 | redis.call('SADD', 'key:' .. math.floor(n / 200), n .. string.rep('x', 100))
+            V9_1 | redis.call('RPUSH', 'key:' .. math.floor(n / 50), string.rep('x', 400))
             """)
-    void aFullCacheNeedsNextToNothingMoreThanItHad(Release release, String write) throws IOException {
-        MoverCluster source = limited(release, "allkeys-lru");
+    void aFullCacheFitsIntoAServerOfItsSize(Release release, String write) throws IOException {
+        MoverCluster source = limited(release, "24mb", "allkeys-lru");
         ValkeyServer full = source.primaries().getFirst();
         String script = "for n = ARGV[1] * 2000, ARGV[1] * 2000 + 1999 do " + write + " end return 'OK'";
         for (int round = 0; MoverCluster.info(full).is("evicted_keys", "0"); round++) {
@@ -59,17 +59,10 @@ class RestoreMemoryIT {
         Restores.save(full, store.resolve("full.rdb"));
 
         MoverCluster target = MoverCluster.standalone(servers, release, 0);
-        // The mover's own connection takes some kilobytes, so a key may be evicted. The estimate must not be in the
-        // way.
-        assertThat(Restores.run(ofFiles(target, store, "full.rdb"))
-                        .path("phase")
-                        .asText())
-                .isEqualTo("Copying");
-        ok(target.primaries().getFirst(), "CONFIG", "SET", "maxmemory", "8500kb");
         JsonNode report = assertEnds(ofFiles(target, store, "full.rdb"), "Completed");
-        assertThat(keys(target.primaries()))
-                .isEqualTo(report.path("keys").asLong())
-                .isPositive();
+        long evicted = report.path("keys").asLong() - keys(target.primaries());
+        assertThat(evicted).isLessThanOrEqualTo(keys(target.primaries()) / 99);
+        assertThat(report.path("message").asText()).contains(evicted == 0 ? "" : "have evicted " + evicted + " key");
     }
 
     @Test
@@ -94,12 +87,12 @@ class RestoreMemoryIT {
     @ParameterizedTest
     @CsvSource({
         "noeviction, ran out of memory, Refused",
-        "allkeys-lru, has evicted keys, Completed",
+        "allkeys-lru, has evicted, Completed",
         "volatile-lru, ran out of memory, Refused"
     })
     void whatTurnsOutTooLargeIsRefusedUnlessACacheIsRefilled(String policy, String words, String refill)
             throws IOException {
-        MoverCluster target = limited(Release.V9_1, policy);
+        MoverCluster target = limited(Release.V9_1, "8mb", policy);
         Restores.writeStrings(store.resolve("tight.rdb"), 44_000, "x".repeat(130), "key");
         assertEnds(ofFiles(target, store, "tight.rdb"), "Refused", words);
 

@@ -17,6 +17,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,9 +109,19 @@ final class Restores {
                 }
             }
         }
-        out.write(0xFF);
-        out.writeLong(Long.reverseBytes(Crc64.update(0, bytes.toByteArray(), 0, bytes.size())));
-        Files.write(file, bytes.toByteArray());
+        writeFile(file, bytes.toByteArray());
+    }
+
+    /** Writes a header and entries, and after them the end and the checksum. */
+    static void writeFile(Path file, byte[] start) throws IOException {
+        ByteBuffer whole = ByteBuffer.allocate(start.length + 9)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(start)
+                .put((byte) 0xFF);
+        Files.write(
+                file,
+                whole.putLong(Crc64.update(0, whole.array(), 0, start.length + 1))
+                        .array());
     }
 
     /** Lets a server write its data into a file. */

@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -64,19 +63,17 @@ final class Following {
 
     /** All at once, because a source waits some seconds for other replicas before it forks. */
     private List<Link> openLinks() {
-        Map<SourceShard, Link> links = new ConcurrentHashMap<>();
-        Workers opening = new Workers();
-        run.shards().forEach(shard -> opening.start("connect " + shard, () -> links.put(shard, Link.open(shard))));
-        while (opening.areRunning()) {
-            Workers.sleep(Run.TICK);
-        }
+        List<Link> opened = new CopyOnWriteArrayList<>();
         try {
-            opening.check();
+            return Workers.askAll(run.shards(), shard -> {
+                Link link = Link.open(shard);
+                opened.add(link);
+                return link;
+            });
         } catch (RuntimeException e) {
-            links.values().forEach(Link::close);
+            opened.forEach(Link::close);
             throw e;
         }
-        return run.shards().stream().map(links::get).toList();
     }
 
     private void watchUntil(BooleanSupplier done) {

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.mover.wire.Snapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The replication link to one primary of the source. It puts the snapshot and the later writes into spools. */
 final class Link implements AutoCloseable {
@@ -20,6 +21,10 @@ final class Link implements AutoCloseable {
     private static final Duration LONGEST_BREAK = Duration.ofSeconds(30);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(100);
     private static final Duration BETWEEN_ACKS = Duration.ofMillis(250);
+
+    /** Other errors, such as too many clients or a failed fork, may pass, and must not turn the import into a scan. */
+    private static final Pattern FORBIDS = Pattern.compile(
+            "(?i)NOPERM|unknown command|unrecognized|unsupported|not (allowed|supported|permitted)|disabled|restricted|forbidden");
 
     private final SourceShard shard;
     private final Snapshot incoming;
@@ -57,7 +62,8 @@ final class Link implements AutoCloseable {
                 return new Link(shard, connection, Psync.follow(connection));
             } catch (IOException e) {
                 connection.close();
-                if (e instanceof ServerError error && forbids(error)) {
+                if (e instanceof ServerError error
+                        && FORBIDS.matcher(error.getMessage()).find()) {
                     throw new Forbidden(shard, error);
                 }
                 throw e;
@@ -65,12 +71,6 @@ final class Link implements AutoCloseable {
         } catch (IOException e) {
             throw shard.explain(e);
         }
-    }
-
-    /** Managed services word it in many ways. A failed fork is the one passing trouble without a code of its own. */
-    private static boolean forbids(ServerError error) {
-        return error.code().equals("NOPERM")
-                || (error.code().equals("ERR") && !error.getMessage().contains("BGSAVE"));
     }
 
     void start(Workers workers) {

@@ -89,14 +89,14 @@ final class Pause {
     /** Returns the earliest moment at which a server may end the pause. */
     private static Deadline send(List<SourceShard> shards, Duration time) {
         Deadline end = Deadline.in(time.minus(MARGIN));
-        for (SourceShard shard : shards) {
+        Workers.askAll(shards, shard -> {
             try {
-                shard.ask("CLIENT", "PAUSE", Long.toString(time.toMillis()), "WRITE")
+                return shard.ask("CLIENT", "PAUSE", Long.toString(time.toMillis()), "WRITE")
                         .orThrow();
             } catch (IOException e) {
                 throw shard.explain(e);
             }
-        }
+        });
         return end;
     }
 }

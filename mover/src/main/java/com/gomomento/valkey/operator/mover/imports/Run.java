@@ -16,7 +16,7 @@ record Run(Source source, List<SourceShard> shards, Destination destination, Pro
 
     /** Returns the INFO of each of the source's primaries, and fails if one has changed its role or its slots. */
     List<Info> look() {
-        return shards.stream().map(SourceShard::lookOrFail).toList();
+        return Workers.askAll(shards, SourceShard::lookOrFail);
     }
 
     boolean isCutOverAsked() {

@@ -2,8 +2,12 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import com.gomomento.valkey.operator.mover.task.Failure;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 /** Threads of which the first that fails ends the import. Closing their connections and spools ends them. */
 final class Workers {
@@ -34,15 +38,28 @@ final class Workers {
         }
     }
 
-    boolean areRunning() {
-        return running.get() > 0;
-    }
-
     /** True if all have ended well. */
     boolean areDone() {
-        boolean done = !areRunning();
+        boolean done = running.get() == 0;
         check();
         return done;
+    }
+
+    /**
+     * Asks all primaries of the source at once, so that the pause does not grow with their number times their distance. It returns or
+     * throws when all have answered or timed out.
+     */
+    static <T> List<T> askAll(List<SourceShard> shards, Function<SourceShard, T> question) {
+        List<CompletableFuture<T>> answers = shards.stream()
+                .map(shard -> CompletableFuture.supplyAsync(() -> question.apply(shard), Thread::startVirtualThread))
+                .toList();
+        try {
+            CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+        return answers.stream().map(CompletableFuture::join).toList();
     }
 
     static void sleep(Duration time) {

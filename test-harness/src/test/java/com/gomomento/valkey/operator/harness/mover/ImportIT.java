@@ -67,7 +67,7 @@ class ImportIT {
         assertThat(report.path("crossSlotCommands").asLong()).isZero();
     }
 
-    /** On the way, the link breaks, and one primary is flushed. The workload runs into the pause. */
+    /** On the way, the link breaks, and one primary of a cluster is flushed. The workload runs into the pause. */
     private JsonNode importUnderLoad(ImportSide source, MoverCluster target, boolean forValkey9) {
         boolean hasFunctions =
                 !source.info("server", "redis_version").getFirst().startsWith("6.");
@@ -78,10 +78,12 @@ class ImportIT {
             if (hasFunctions) {
                 source.callAll("FUNCTION", "LOAD", ImportGround.LIBRARY.formatted("early"));
             }
-            workload.await(500);
+            workload.await(1000);
             Mover mover = ground.follow(task);
-            IntStream.range(0, 20).forEach(i -> source.call("SET flushed" + i + " 1"));
-            source.call(source.isCluster() ? "FLUSHALL" : "FLUSHDB");
+            if (source.isCluster()) {
+                IntStream.range(0, 20).forEach(i -> source.call("SET flushed" + i + " 1"));
+                source.call("FLUSHALL");
+            }
             source.callAll("CLIENT", "KILL", "TYPE", "replica");
             if (hasFunctions) {
                 source.callAll("FUNCTION", "LOAD", ImportGround.LIBRARY.formatted("late"));
@@ -106,6 +108,7 @@ class ImportIT {
         MoverCluster target = MoverCluster.form(ground.servers(), Release.V9_1, 1, 0);
         Mover mover = ground.follow(ground.task(source, ImportGround.TO_FOLLOW, target));
 
+        Stream.of("SET all 1", "FLUSHALL", "SET one 1", "FLUSHDB").forEach(source::call);
         Stream.of("MSET {a}1 1 {a}2 2", "MULTI", "INCR {a}1", "INCR {a}2", "EXEC", "RENAME {a}1 {a}3")
                 .forEach(source::call);
         Stream.of("MSET a 1 b 2", "MSET c 1 d 2", "RENAME a e", "MULTI", "INCR b", "INCR c", "EXEC")

@@ -42,7 +42,7 @@ final class ImportWorkload implements AutoCloseable {
     private static final List<String> FOR_VALKEY_9 = lines("""
             HEXPIRE @h % FIELDS 2 a# b#|HPEXPIRE @h ~ FIELDS 1 a#|HPERSIST @h FIELDS 1 b#|HSETEX @h EX % FIELDS 1 a# #
             HGETEX @h EX % FIELDS 1 a#|HGETDEL @h FIELDS 1 b#|SELECT 1;SET @s other#;SADD @e #;RENAME @e @e;SELECT 0
-            MOVE @? 2|COPY @? @? DB 1 REPLACE""");
+            XAUTOCLAIM @x g c# 0 0 COUNT 2|MOVE @? 2|COPY @? @? DB 1 REPLACE""");
 
     private static final String TYPES = "snfbplezghx";
     private static final Pattern PLACEHOLDER = Pattern.compile("@.|#|%|~~?");
@@ -56,6 +56,8 @@ final class ImportWorkload implements AutoCloseable {
 
     /** @param forValkey9 with field TTLs and other databases */
     ImportWorkload(ImportSide source, long seed, boolean forValkey9) {
+        // A blocking command times out only at a server's next tick.
+        source.callAll("CONFIG", "SET", "hz", "300");
         this.source = source.another();
         this.random = new Random(seed);
         this.templates = forValkey9
@@ -101,15 +103,17 @@ final class ImportWorkload implements AutoCloseable {
     }
 
     private void step(String template) throws IOException {
-        String tag = source.isCluster() ? "{" + random.nextInt(6) + "}" : "";
+        // Keys are left alone after a while, so that later writes don't hide a wrong result.
+        long round = done.get() / 150;
+        String tag = source.isCluster() ? "{" + round + "}" : round + ":";
         char type = TYPES.charAt(random.nextInt(TYPES.length()));
         String line = PLACEHOLDER.matcher(template).replaceAll(found -> switch (found.group()) {
             case "#" -> Integer.toString(random.nextInt(10));
             case "%" -> Integer.toString(3600 * (1 + random.nextInt(9)));
             case "~" -> Long.toString(1 + random.nextLong(SHORT_TTL.toMillis()));
             case "~~" -> "~";
-            case "@?" -> tag + type + random.nextInt(8);
-            default -> tag + found.group().charAt(1) + random.nextInt(8);
+            case "@?" -> tag + type + random.nextInt(4);
+            default -> tag + found.group().charAt(1) + random.nextInt(4);
         });
         Connection server = source.ownerOf(tag);
         Reply reply = new Reply.Nil();

@@ -106,7 +106,7 @@ class ImportFaultsIT {
         ground.askForCutOver();
 
         Mover.assertEnded(mover.result(), "Failed", "are moving");
-        assertThat(giver.call("INFO", "clients")).doesNotContain("paused_actions:write");
+        assertThat(source.isPaused()).isFalse();
     }
 
     @Test
@@ -189,10 +189,13 @@ class ImportFaultsIT {
         source.call("SET last 1");
 
         gate.open();
+        // The mover's questions whether it may pause count as failed calls.
         Eventually.holds(
                 "the pause",
                 Mover.LIMIT,
-                () -> source.call("CLIENT LIST").contains("cmd=info user=import") && source.isPaused());
+                () -> !source.info("commandstats", "cmdstat_client|pause")
+                        .getFirst()
+                        .matches("calls=(\\d+),.*failed_calls=\\1(,.*)?"));
         source.call("SET after 1");
         target.primaries().getFirst().thaw();
 

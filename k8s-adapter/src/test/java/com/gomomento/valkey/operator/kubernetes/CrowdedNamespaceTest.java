@@ -335,7 +335,14 @@ class CrowdedNamespaceTest {
         } else if (path.endsWith("/small")) {
             json(exchange, 404, "{\"details\": {\"name\": \"small\"}}");
         } else {
-            json(exchange, 200, list(5, path.equals(ResourceKind.SECRET.path()) ? new String[0] : listed(path, name)));
+            json(
+                    exchange,
+                    200,
+                    list(
+                            5,
+                            path.equals(ResourceKind.SECRET.path()) || query.contains(ResourceKind.MOVER_LABEL)
+                                    ? new String[0]
+                                    : listed(path, name)));
         }
     }
 

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.backup.Expiry;
 import com.gomomento.valkey.operator.core.plan.backup.Movers;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,10 +39,7 @@ public final class BackupPlanner {
             Ledger ledger,
             Instant now) {
         Optional<BackupView> seen = observation.kubernetes().details().backups();
-        if (seen.isEmpty()
-                || declaration.paused()
-                || declaration.deleting()
-                || ledger.lastGood().isEmpty()) {
+        if (seen.isEmpty() || declaration.paused() || declaration.deleting()) {
             return List.of();
         }
         BackupView view = seen.get();
@@ -64,14 +62,17 @@ public final class BackupPlanner {
                 || view.backups().stream()
                         .anyMatch(backup ->
                                 backup.isUnfinished() || backup.status().leftovers())) {
-            Situation situation = Situation.of(
-                    declaration,
-                    ledger.lastGood().get(),
-                    Situation.Basis.DECLARED,
-                    ObservedCluster.of(declaration, observation, Optional.of(published), ledger, now));
-            actions.addAll(Movers.actions(situation));
-            actions.addAll(
-                    BackupRuns.actions(situation, plan.actions().stream().anyMatch(BackupPlanner::changesServers)));
+            ObservedCluster cluster = ObservedCluster.of(declaration, observation, Optional.of(published), ledger, now);
+            // Backups and refills go on while the spec can't be used.
+            ledger.lastGood()
+                    .map(spec -> Situation.of(declaration, spec, Situation.Basis.DECLARED, cluster))
+                    .or(() -> SpecFromPods.of(declaration, observation)
+                            .map(spec -> Situation.of(declaration, spec, Situation.Basis.PODS, cluster)))
+                    .ifPresent(situation -> {
+                        actions.addAll(Movers.actions(situation));
+                        actions.addAll(BackupRuns.actions(
+                                situation, plan.actions().stream().anyMatch(BackupPlanner::changesServers)));
+                    });
         }
         return actions;
     }

@@ -195,7 +195,7 @@ public final class Readers {
 
     /** Reads a ValkeyBackup. */
     public static Decoded<Backup> backup(KubeObject object) {
-        return ResourceDecoder.backup(resource(object));
+        return ResourceDecoder.backup(resource(object), object.metadata().fields());
     }
 
     public static ConfigMapSeen configMap(KubeObject object) {

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 final class BackupDecoder {
     private BackupDecoder() {}
 
-    static Backup backup(CustomObject object, Fields root) {
-        Fields metadata = root.object("metadata");
+    static Backup backup(CustomObject object, Fields metadata, Fields root) {
         Fields status = root.object("status");
         return new Backup(
                 object.name(),

@@ -75,9 +75,9 @@ public final class ResourceDecoder {
         };
     }
 
-    /** Reads a ValkeyBackup. */
-    public static Decoded<Backup> backup(CustomObject resource) {
-        return read(resource, BackupDecoder::backup);
+    /** Reads a ValkeyBackup. It needs the object's {@code metadata}, which a {@link CustomObject} does not keep. */
+    public static Decoded<Backup> backup(CustomObject resource, Map<String, Object> metadata) {
+        return read(resource, (object, root) -> BackupDecoder.backup(object, Fields.root(metadata), root));
     }
 
     /** Reads a ValkeyConfig. */

@@ -291,7 +291,7 @@ class SchemaTest {
                         : node;
             }
             case CONFIG -> sentence(ResourceDecoder.config(resource));
-            case BACKUP -> sentence(ResourceDecoder.backup(resource));
+            case BACKUP -> sentence(ResourceDecoder.backup(resource, Map.of()));
             case ROLE -> sentence(ResourceDecoder.role(resource));
             case IMAGE -> sentence(ResourceDecoder.image(resource));
         };

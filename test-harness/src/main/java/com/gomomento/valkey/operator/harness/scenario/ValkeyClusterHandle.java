@@ -259,9 +259,14 @@ public final class ValkeyClusterHandle {
 
     /** Writes the canaries, which are checked later. */
     public Canaries writeCanaries() {
-        Canaries canaries = new Canaries(() -> new ClusterClient(this::addresses, door));
+        Canaries canaries = canaries();
         canaries.write();
         return canaries;
+    }
+
+    /** The canaries, for a cluster that has got them from another one. */
+    public Canaries canaries() {
+        return new Canaries(() -> new ClusterClient(this::addresses, door));
     }
 
     private Resource<GenericKubernetesResource> resource(GenericKubernetesResource object) {

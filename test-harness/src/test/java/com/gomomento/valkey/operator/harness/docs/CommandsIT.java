@@ -13,9 +13,7 @@ import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,10 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
-    private static final int LIMIT_S = 150;
-    private static final int LOOKS = 60;
-    private static final Pattern ONLY_READS =
-            Pattern.compile("kubectl (-n \\S+ )?(get|events|valkey (status|explain)) .*");
 
     /** Commands that are not run here, and why that proves them all the same. */
     private static final Map<String, String> NOT_HERE = Map.of(
@@ -107,12 +100,12 @@ class CommandsIT {
                 if (file.isPresent()) {
                     Files.writeString(folder.resolve(file.get()), block.commands());
                 }
-                List<String> commands = commands(block).stream()
+                List<String> commands = Reader.commands(block).stream()
                         .filter(command -> !NOT_HERE.containsKey(command)
                                 && !NEEDS_DOCKER.matcher(command).matches())
                         .map(command -> command.replace(POD_ON_THE_PAGE, pod).replace(IMAGE_ON_THE_PAGE, image))
                         .toList();
-                failures.addAll(run(instance, block, commands));
+                failures.addAll(new Reader(instance, folder).run(block, commands));
                 run += commands.size();
             }
             assertThat(failures).isEmpty();
@@ -142,24 +135,16 @@ class CommandsIT {
 
     @Test
     void onlyWhatThePagesShowIsExcused() {
-        assertThat(blocks().stream().flatMap(block -> commands(block).stream())).containsAll(NOT_HERE.keySet());
+        assertThat(blocks().stream().flatMap(block -> Reader.commands(block).stream()))
+                .containsAll(NOT_HERE.keySet());
     }
 
     /** The quickstart begins without the sample cluster and ends without it. The README then creates it for all other pages. */
     private static List<Pages.Block> blocks() {
         return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
                 .distinct()
+                .filter(page -> !DataPagesIT.PAGES.contains(page))
                 .flatMap(page -> Pages.blocks(page).stream())
-                .toList();
-    }
-
-    private static List<String> commands(Pages.Block block) {
-        return block.commands()
-                .replace("\\\n", " ")
-                .lines()
-                .filter(_ -> block.language().equals("sh"))
-                .map(line -> line.replaceFirst("(^| +)# .*", "").strip())
-                .filter(line -> !line.isEmpty())
                 .toList();
     }
 
@@ -189,59 +174,6 @@ class CommandsIT {
                         .filter(found -> found.stream().anyMatch(line -> line.says("ACL reconcile tick"))));
         String warning = lines.getFirst().text().replaceFirst("\"level\":\"INFO\"", "\"level\":\"WARN\"");
         return lines.stream().map(OperatorLog.Line::text).collect(Collectors.joining("\n")) + "\n" + warning + "\n";
-    }
-
-    /** Runs the commands of a block, and returns a sentence for each thing that went wrong. */
-    private List<String> run(LocalCluster instance, Pages.Block block, List<String> commands)
-            throws IOException, InterruptedException {
-        List<String> failures = new ArrayList<>();
-        StringBuilder printed = new StringBuilder();
-        for (String command : commands) {
-            printed.append(run(instance, command, failures));
-        }
-        String shown = Pages.output(block).map(Pages.Block::commands).orElse("");
-        // Like a reader, look again if the operator has not got that far yet.
-        for (int look = 0;
-                look < LOOKS
-                        && failures.isEmpty()
-                        && !ShownOutput.missing(shown, printed.toString()).isEmpty()
-                        && ONLY_READS.matcher(commands.getLast()).matches();
-                look++) {
-            Thread.sleep(Duration.ofSeconds(1));
-            printed.append(run(instance, commands.getLast(), failures));
-        }
-        List<String> missing = ShownOutput.missing(shown, printed.toString());
-        if (!missing.isEmpty()) {
-            failures.add(block + " shows " + missing + ", but its commands printed: " + printed);
-        }
-        return failures;
-    }
-
-    /** Runs one command as a user would, and returns what it has printed. */
-    private String run(LocalCluster instance, String command, List<String> failures)
-            throws IOException, InterruptedException {
-        String here = command.replaceFirst("^\\./dev ", "./dev --name " + instance.instance() + " ");
-        String withPlugin = "PATH=$PATH:" + Pages.ROOT.resolve("deploy/plugin").toAbsolutePath() + "; " + here;
-        Path output = folder.resolve("output");
-        Process process = new ProcessBuilder("timeout", Integer.toString(LIMIT_S), "bash", "-c", withPlugin)
-                // Keys, certificates and the reader's own manifests stay out of the checkout.
-                .directory((command.startsWith("./dev ") ? Pages.ROOT : folder).toFile())
-                .redirectInput(command.startsWith("jq ") ? folder.resolve("log").toFile() : new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        if (!process.waitFor(LIMIT_S + 10L, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            failures.add(here + " did not end within " + LIMIT_S + " s");
-            return "";
-        }
-        String said = Files.readString(output, StandardCharsets.UTF_8);
-        if (process.exitValue() != 0) {
-            failures.add(here + " exited with " + process.exitValue() + ": " + said);
-        } else if (said.isBlank()) {
-            failures.add(here + " printed nothing");
-        }
-        return said + "\n";
     }
 
     private static Path sample() {

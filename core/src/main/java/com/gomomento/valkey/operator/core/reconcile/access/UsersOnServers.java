@@ -93,6 +93,9 @@ final class UsersOnServers {
                         users,
                         Fingerprint.of(users, fingerprint.hex()),
                         settled)));
+        // A remembered check vouches for the stored file, and these servers have other users. So they are asked in
+        // every step.
+        closed.getOrDefault(true, List.of()).forEach(checks::remove);
         if (asked && facts.fill().isEmpty()) {
             rulings.forgetUnused();
         }

@@ -1,0 +1,143 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.backup.Schedule;
+import com.gomomento.valkey.operator.core.backup.Store;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A {@link Scene} with backups: it keeps what each step publishes, and the test plays the mover. */
+final class BackupScene {
+    static final Store STORE = new Store(new Store.Volume("backups"), Optional.empty());
+
+    final List<Backup> backups = new ArrayList<>();
+    final List<Mover> movers = new ArrayList<>();
+    Scene scene;
+    DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(BackupSpec.of(STORE)));
+    boolean usersAreInForce = true;
+    Optional<ClusterStatus> published;
+    List<BackupAction> writes = List.of();
+
+    BackupScene(Scene scene) {
+        this.scene = scene;
+        this.published = scene.input().published();
+    }
+
+    void ask(Optional<Schedule> schedule, BackupSpec.Retention retention, BackupSpec.OnShardLoss onLoss) {
+        details = details.withBackup(Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty())));
+    }
+
+    Backup add(String name, Instant createdAt, BackupStatus status) {
+        Backup backup =
+                new Backup(name, "uid-" + name, "1", createdAt, Scene.KEY.name(), true, Optional.empty(), status);
+        backups.add(backup);
+        return backup;
+    }
+
+    static BackupStatus completed(String clusterUid, Instant at) {
+        return new BackupStatus(
+                BackupStatus.State.COMPLETED,
+                "",
+                Optional.of(new BackupStatus.Origin(clusterUid, STORE)),
+                Optional.of(new BackupStatus.Content(at, 1, 1)),
+                0,
+                Optional.empty(),
+                false);
+    }
+
+    /** Plans, publishes, and carries out the writes for backups. */
+    Plan step() {
+        Scene.Input input = scene.input();
+        ClusterDeclaration declaration = input.declaration().withDetails(details);
+        Observation seen = input.observation();
+        List<NodeName> proven = usersAreInForce ? List.copyOf(seen.reports().keySet()) : List.of();
+        Observation observation = new Observation(
+                seen.kubernetes()
+                        .withBackups(new BackupView(backups, backups.stream().findFirst(), movers)),
+                seen.reports(),
+                new AccessReport(
+                        Optional.of(new AccessReport.Users(Optional.of(scene.accessFile()), proven)),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        List.of()));
+        Plan plan = Planner.plan(declaration, input.resolution(), observation, published, scene.ledger, scene.now);
+        scene.ledger = plan.ledger();
+        writes = published
+                .map(status -> BackupPlanner.actions(declaration, observation, status, plan, plan.ledger(), scene.now))
+                .orElse(List.of());
+        writes.forEach(this::write);
+        published = Optional.of(plan.status());
+        scene.now = scene.now.plusSeconds(1);
+        return plan;
+    }
+
+    Plan steps(int count) {
+        for (int i = 1; i < count; i++) {
+            step();
+        }
+        return step();
+    }
+
+    /** Lets the only mover report. */
+    void report(MoverReport.Stage stage, String message) {
+        assertThat(movers).hasSize(1);
+        movers.replaceAll(mover -> mover.with(MoverReport.of(stage, message)));
+    }
+
+    Fill fill() {
+        return published.orElseThrow().details().fill().orElseThrow();
+    }
+
+    private void write(BackupAction action) {
+        switch (action) {
+            case BackupAction.Create(String name) -> add(name, scene.now, BackupStatus.NEW);
+            case BackupAction.WriteStatus(Backup old, BackupStatus status) ->
+                backups.set(
+                        backups.indexOf(old),
+                        new Backup(
+                                old.name(),
+                                old.uid(),
+                                old.version(),
+                                old.createdAt(),
+                                old.clusterRef(),
+                                old.scheduled(),
+                                old.keep(),
+                                status));
+            case BackupAction.Delete(Backup backup) -> backups.remove(backup);
+            case BackupAction.Start(MoverTask task) ->
+                movers.add(new Mover(
+                        task.job().user(),
+                        "pod",
+                        task.token(),
+                        task.servers().filter(_ -> task.job() instanceof MoverTask.Take).stream()
+                                .flatMap(servers -> servers.shards().stream())
+                                .map(MoverTask.Shard::source)
+                                .toList(),
+                        scene.now,
+                        Optional.empty(),
+                        false,
+                        MoverReport.of(MoverReport.Stage.STARTING, "")));
+            case BackupAction.Stop stop -> movers.remove(stop.mover());
+            case BackupAction.CutOver _ -> {}
+        }
+    }
+}

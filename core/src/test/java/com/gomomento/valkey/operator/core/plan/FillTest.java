@@ -1,0 +1,116 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Restores, and refills of lost slots. */
+class FillTest {
+    @Test
+    void aNewClusterGetsNoSlotsBeforeItsServersAreClosed() {
+        BackupScene world = restoring();
+        world.usersAreInForce = false;
+        assertThat(world.step().actions()).noneMatch(KubernetesAction.MarkFormed.class::isInstance);
+        assertThat(world.step().actions()).anyMatch(KubernetesAction.MarkFormed.class::isInstance);
+
+        world.scene.formed = true;
+        assertThat(world.step().actions()).noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
+        world.usersAreInForce = true;
+        assertThat(world.step().actions()).anyMatch(ValkeyAction.ClaimSlots.class::isInstance);
+    }
+
+    @Test
+    void aResultCountsOnlyForThePrimariesThatWereWrittenTo() {
+        BackupScene world = running();
+        world.report(MoverReport.Stage.COMPLETED, "");
+        SceneNode first = world.scene.node(0, 0);
+        SceneNode second = world.scene.node(1, 0);
+        SlotSet slots = first.slots;
+        first.slots = second.slots;
+        second.slots = slots;
+
+        assertThat(world.steps(6).status().state()).isEqualTo(ClusterState.CREATING);
+        assertThat(world.fill().attempt().number()).isEqualTo(2);
+
+        world.report(MoverReport.Stage.COMPLETED, "");
+        assertThat(world.steps(2).status().state()).isEqualTo(ClusterState.ACTIVE);
+    }
+
+    @Test
+    void aRefusalStandsUntilAnInputChanges() {
+        BackupScene world = running();
+        world.report(MoverReport.Stage.REFUSED, "the data does not fit");
+        assertThat(world.steps(10).status().message())
+                .isEqualTo("restoring backup old is not possible: the data does not fit");
+        assertThat(world.movers).isEmpty();
+
+        world.details = world.details.withBootstrap(Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "other")));
+
+        assertThat(world.steps(4).status().state()).isEqualTo(ClusterState.CREATING);
+        assertThat(world.movers).hasSize(1);
+    }
+
+    @Test
+    void removingTheBootstrapOpensNothing() {
+        BackupScene world = running();
+        world.details = DeclarationDetails.NONE;
+
+        assertThat(world.steps(3).status().message()).contains("spec.bootstrap was removed");
+        assertThat(world.fill().closes(Scene.shard(0))).isTrue();
+        assertThat(world.movers).isEmpty();
+    }
+
+    @Test
+    void lostSlotsWithoutABackupComeBackEmptyAndSaySo() {
+        Scene lost = Scene.of(2, 0).withFreshNodes();
+        lost.formed = true;
+        lost.published = Optional.of(ClusterState.UPDATING);
+        BackupScene world = new BackupScene(lost);
+        world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.RESTORE);
+        assertThat(world.step().actions()).noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
+        assertThat(world.step().actions()).anyMatch(ValkeyAction.ClaimSlots.class::isInstance);
+
+        world.scene = Scene.active(2, 0);
+        ClusterStatus status = world.steps(2).status();
+
+        assertThat(status.state()).isEqualTo(ClusterState.ACTIVE);
+        assertThat(status.loss().orElseThrow()).contains("has no Completed ValkeyBackup");
+    }
+
+    @Test
+    void backupsGoOnWhileTheSpecCannotBeUsed() {
+        BackupScene world = new BackupScene(Scene.active(2, 0));
+        world.scene.unusable = Optional.of("ValkeyConfig 'gone' does not exist");
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+
+        assertThat(world.steps(3).status().state()).isEqualTo(ClusterState.INVALID);
+        assertThat(world.movers).hasSize(1);
+    }
+
+    private static BackupScene restoring() {
+        BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
+        world.details =
+                DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "old")));
+        return world;
+    }
+
+    private static BackupScene running() {
+        BackupScene world = restoring();
+        world.step();
+        world.scene = Scene.active(2, 0);
+        world.steps(3);
+        world.report(MoverReport.Stage.COPYING, "");
+        world.step();
+        return world;
+    }
+}

@@ -1,0 +1,124 @@
+package com.gomomento.valkey.operator.kubernetes.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Schedules and ages as people write them, and a status that reads as it was written. */
+class BackupFieldsTest {
+    private static final Instant SATURDAY = Instant.parse("2026-03-28T12:00:30Z");
+
+    @ParameterizedTest
+    @CsvSource({
+        "'0 3 * * *', UTC, 2026-03-29T03:00:00Z",
+        "'  0  3 * *  ? ', europe/berlin, 2026-03-29T01:00:00Z",
+        "@Daily, Asia/Kolkata, 2026-03-28T18:30:00Z",
+        "'*/15 * * * *', UTC, 2026-03-28T12:15:00Z",
+        "'0 0 * * mon-fri', UTC, 2026-03-30T00:00:00Z",
+        "'0 0 * * 7', UTC, 2026-03-29T00:00:00Z",
+        "'0 0 1 * 0', UTC, 2026-03-29T00:00:00Z",
+        "'0 0 29 feb *', UTC, 2028-02-29T00:00:00Z",
+    })
+    void readsSchedules(String schedule, String zone, Instant next) {
+        assertThat(spec(Map.of("schedule", schedule, "timeZone", zone))
+                        .schedule()
+                        .orElseThrow()
+                        .after(SATURDAY))
+                .contains(next);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "61 * * * *",
+                "* * * *",
+                "0 0 3 * * *",
+                "0 0 30 2 *",
+                "*/0 * * * *",
+                "1- * * * *",
+                "daily",
+                ",, * * * *",
+                " "
+            })
+    void tellsOfOtherSchedules(String schedule) {
+        BackupSpec spec = spec(Map.of("schedule", schedule));
+
+        assertThat(spec.schedule()).isEmpty();
+        assertThat(spec.fault().orElseThrow()).startsWith("spec.backup.schedule is '" + schedule + "', ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30d, PT720H", "1d12h, PT36H", "' 2w 90m ', PT337H30M"})
+    void readsAges(String text, Duration age) {
+        assertThat(spec(Map.of("retention", Map.of("maxAge", text))).retention().maxAge())
+                .contains(age);
+    }
+
+    /** A month must never be taken for a minute. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3M", "3months", "30", "0d", "-1d", "1.5d"})
+    void deletesNothingByAnAgeThatItCannotRead(String text) {
+        BackupSpec spec = spec(Map.of("retention", Map.of("count", 1, "maxAge", text)));
+
+        assertThat(spec.retention()).isEqualTo(BackupSpec.Retention.FOR_EVER);
+        assertThat(spec.fault().orElseThrow()).contains("maxAge is '" + text + "', allowed");
+    }
+
+    @Test
+    void aValkeyBackupReadsAsItWasWritten() {
+        Store store = new Store(
+                new Store.S3(
+                        "bucket",
+                        "a/b",
+                        Optional.of("http://s3"),
+                        Optional.of("here"),
+                        Optional.of(false),
+                        Optional.of("keys"),
+                        Optional.of("ca")),
+                Optional.of("account"));
+        BackupStatus status = new BackupStatus(
+                BackupStatus.State.COMPLETED,
+                "done",
+                Optional.of(new BackupStatus.Origin("c1", store)),
+                Optional.of(new BackupStatus.Content(SATURDAY, 1L << 33, 1L << 40)),
+                2,
+                Optional.of(SATURDAY),
+                true);
+        CustomObject object = new CustomObject(
+                "shop",
+                "nightly",
+                "u1",
+                1,
+                false,
+                Map.of("spec", Map.of("clusterRef", "orders"), "status", BackupEncoder.status("nightly", status)));
+        Map<String, Object> metadata = Map.of(
+                "resourceVersion",
+                "7",
+                "creationTimestamp",
+                SATURDAY.toString(),
+                "annotations",
+                Map.of(Backup.KEEP, "yes"));
+
+        assertThat(ResourceDecoder.backup(object, metadata))
+                .isEqualTo(new Decoded.Usable<>(
+                        new Backup("nightly", "u1", "7", SATURDAY, "orders", false, Optional.of(true), status)));
+    }
+
+    private static BackupSpec spec(Map<String, Object> fields) {
+        Map<String, Object> backup = new HashMap<>(fields);
+        backup.put("store", Map.of("volume", Map.of("claimName", "backups")));
+        return BackupFields.backup(Fields.root(Map.of("backup", backup))).orElseThrow();
+    }
+}

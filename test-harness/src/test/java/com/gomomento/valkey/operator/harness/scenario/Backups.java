@@ -1,0 +1,140 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The ValkeyBackups, stores and movers of one scenario, as its user sees them. */
+record Backups(Scenario scenario) {
+    static final Duration LIMIT = Duration.ofMinutes(4);
+
+    /** The address of the test machine in the pods' network. */
+    private static final String MACHINE = "10.244.0.1";
+
+    private static final String CREDENTIALS = "s3";
+
+    /** Starts an S3 server that pods can reach. */
+    static SeaweedFs s3Server(Path folder) {
+        return new SeaweedFs(folder, MACHINE, Optional.empty());
+    }
+
+    /** Returns a store in that server. */
+    Map<String, Object> s3(SeaweedFs server) {
+        secretKey(SeaweedFs.SECRET_KEY);
+        return Map.of(
+                "s3",
+                Map.of(
+                        "bucket",
+                        SeaweedFs.BUCKET,
+                        "prefix",
+                        "/shop/valkey/",
+                        "endpoint",
+                        server.endpoint(),
+                        "credentialsSecretRef",
+                        Map.of("name", CREDENTIALS)));
+    }
+
+    void secretKey(String key) {
+        scenario.secret(CREDENTIALS, Map.of("AWS_ACCESS_KEY_ID", SeaweedFs.ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", key));
+    }
+
+    /** Creates a PersistentVolumeClaim, and returns it as a store. */
+    Map<String, Object> volume() {
+        scenario.bench()
+                .client()
+                .resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName("backups")
+                        .withNamespace(scenario.namespace())
+                        .endMetadata()
+                        .withNewSpec()
+                        .withAccessModes("ReadWriteOnce")
+                        .withNewResources()
+                        .addToRequests("storage", new Quantity("1Gi"))
+                        .endResources()
+                        .endSpec()
+                        .build())
+                .create();
+        return Map.of("volume", Map.of("claimName", "backups"));
+    }
+
+    /** Returns the spec of a cluster with further fields. */
+    static Map<String, Object> spec(String config, int shards, int replicas, Map<String, ?> more) {
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(config, shards, replicas));
+        spec.putAll(more);
+        return spec;
+    }
+
+    /** Creates a ValkeyBackup. */
+    void ask(String name, String cluster) {
+        scenario.history().note("create ValkeyBackup " + name);
+        scenario.bench()
+                .client()
+                .genericKubernetesResources(Manifests.context(ValkeyKind.BACKUP))
+                .inNamespace(scenario.namespace())
+                .resource(
+                        Manifests.object(ValkeyKind.BACKUP, scenario.namespace(), name, Map.of("clusterRef", cluster)))
+                .create();
+    }
+
+    /** Creates a ValkeyBackup, and waits until it is Completed. */
+    void take(String name, ValkeyClusterHandle cluster) {
+        ask(name, cluster.name());
+        await(name, "state", "Completed");
+    }
+
+    /** Waits until a field of a ValkeyBackup's status contains this text. */
+    void await(String name, String field, String text) {
+        Patience.untilNone(
+                LIMIT,
+                "ValkeyBackup " + name + " to have '" + text + "'",
+                () -> status(name, field).contains(text) ? List.of() : List.of(get("valkeybackup/" + name, ".status")));
+    }
+
+    String status(String name, String field) {
+        return get("valkeybackup/" + name, ".status." + field);
+    }
+
+    List<String> names() {
+        return List.of(get("valkeybackups", ".items[*].metadata.name").split(" "));
+    }
+
+    String status(ValkeyClusterHandle cluster, String path) {
+        return get("valkeycluster/" + cluster.name(), ".status." + path);
+    }
+
+    /** Returns the message of a condition; empty without it. */
+    String condition(ValkeyClusterHandle cluster, String type) {
+        return status(cluster, "conditions[?(@.type=='" + type + "')].message");
+    }
+
+    Optional<Pod> mover(String name) {
+        return Optional.ofNullable(scenario.bench()
+                .client()
+                .pods()
+                .inNamespace(scenario.namespace())
+                .withName(name)
+                .get());
+    }
+
+    Pod awaitRunning(String name) {
+        return Patience.untilFound(
+                LIMIT,
+                "pod " + name + " to run",
+                () -> mover(name).filter(pod -> "Running".equals(pod.getStatus().getPhase())));
+    }
+
+    private String get(String object, String path) {
+        return scenario.bench()
+                .kubectl()
+                .run("-n", scenario.namespace(), "get", object, "-o", "jsonpath={" + path + "}");
+    }
+}

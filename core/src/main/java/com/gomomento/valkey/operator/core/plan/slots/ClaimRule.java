@@ -1,4 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.slots;
+import com.gomomento.valkey.operator.core.backup.Fill;
 
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -84,8 +85,8 @@ public final class ClaimRule implements Rule {
             draft.act(new KubernetesAction.MarkFormed());
             return;
         }
-        if (situation.hasBeenActive()) {
-            tellLoss(free, situation, draft);
+        // A restore or an import begins anew, and no client has written yet.
+if (situation.hasBeenActive() && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) { tellLoss(free, situation, draft);
             draft.fill().lose(free);
             draft.because(
                     Reason.Kind.UNSERVED,

@@ -97,6 +97,18 @@ class FillTest {
         assertThat(world.movers).hasSize(1);
     }
 
+    /** Two operators would otherwise overwrite each other's counts in a hot loop. */
+    @Test
+    void progressIsWrittenTwiceASecondAtMost() {
+        BackupScene world = running();
+        ClusterStatus written = world.published.orElseThrow();
+        world.scene.now = world.scene.ledger.wordedAt().plusMillis(100);
+
+        world.report(MoverReport.Stage.CHECKING, "an older line");
+
+        assertThat(world.step().status()).isEqualTo(written);
+    }
+
     private static BackupScene restoring() {
         BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
         world.details =

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.slots;
-import com.gomomento.valkey.operator.core.backup.Fill;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -86,7 +86,9 @@ public final class ClaimRule implements Rule {
             return;
         }
         // A restore or an import begins anew, and no client has written yet.
-if (situation.hasBeenActive() && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) { tellLoss(free, situation, draft);
+        if (situation.hasBeenActive()
+                && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) {
+            tellLoss(free, situation, draft);
             draft.fill().lose(free);
             draft.because(
                     Reason.Kind.UNSERVED,

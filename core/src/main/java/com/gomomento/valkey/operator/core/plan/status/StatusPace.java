@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -37,7 +39,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
         return new StatusPace(wanted, now);
     }
 
-    /** Returns the status without what only people read: its message, and the slots of each pod. */
+    /** Returns the status without what only people read: its message, the slots of each pod, and a mover's progress. */
     private static ClusterStatus forPrograms(ClusterStatus status) {
         return new ClusterStatus(
                 status.state(),
@@ -54,6 +56,12 @@ public record StatusPace(ClusterStatus status, Instant at) {
                 status.slotsAssigned(),
                 status.version(),
                 status.endpoint(),
-                status.details());
+                status.details().withFill(status.details().fill().map(StatusPace::withoutProgress)));
+    }
+
+    /** Two operators read the mover's log at different moments. */
+    private static Fill withoutProgress(Fill fill) {
+        return fill.in(fill.state() == Fill.State.FOLLOWING ? Fill.State.RUNNING : fill.state(), "")
+                .with(MoverReport.Progress.NONE);
     }
 }

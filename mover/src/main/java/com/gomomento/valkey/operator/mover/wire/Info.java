@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The fields of {@code INFO}. */
+@SuppressWarnings("AvoidCommonTypeNames") // it is named after the command, and ProcessHandle.Info is never imported
 public record Info(Map<String, String> fields) {
     /** Asks for the default sections. */
     public static Info read(Connection connection) throws IOException {

@@ -35,9 +35,14 @@ final class ForkMemory {
      */
     record Sample(long nanos, long resident, long copied, long ageSeconds, long keys, long writes, long received) {
         static Sample of(long nanos, Info info) throws ProtocolException {
-            return new Sample(nanos, info.number("used_memory_rss"), info.number("current_cow_size", 0),
-                    info.number("current_cow_size_age", 0), info.number("current_save_keys_processed", 0),
-                    info.number("rdb_changes_since_last_save", 0), info.number("total_net_input_bytes", 0));
+            return new Sample(
+                    nanos,
+                    info.number("used_memory_rss"),
+                    info.number("current_cow_size", 0),
+                    info.number("current_cow_size_age", 0),
+                    info.number("current_save_keys_processed", 0),
+                    info.number("rdb_changes_since_last_save", 0),
+                    info.number("total_net_input_bytes", 0));
         }
     }
 
@@ -57,7 +62,9 @@ final class ForkMemory {
     /** Returns the bytes that are in use, given each later sample in turn. */
     long estimate(Sample now) {
         long age = now.nanos() - reported.nanos();
-        if (now.copied() != last.copied() || now.ageSeconds() < last.ageSeconds() || (now.ageSeconds() == 0 && age > OVERDUE)) {
+        if (now.copied() != last.copied()
+                || now.ageSeconds() < last.ageSeconds()
+                || (now.ageSeconds() == 0 && age > OVERDUE)) {
             long writes = now.writes() - reported.writes();
             if (writes >= WRITES_TO_LEARN && age >= OVERDUE / 3) {
                 bytesPerWrite = OptionalDouble.of((double) Math.max(0, now.copied() - reported.copied()) / writes);

@@ -93,7 +93,7 @@ final class S3Download extends InputStream {
         try {
             Thread.sleep(PAUSE);
         } catch (InterruptedException e) {
-            throw WatchedStore.interrupted(e);
+            throw Calls.interrupted(e);
         }
         body = store.client()
                 .getObject(get -> get.bucket(store.bucket())

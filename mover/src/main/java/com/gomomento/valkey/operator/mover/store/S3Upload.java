@@ -30,7 +30,7 @@ final class S3Upload implements Store.Upload {
     private final S3Store store;
     private final String path;
     private final long expectedBytes;
-    private final ExecutorService threads = Executors.newCachedThreadPool(WatchedStore.THREADS);
+    private final ExecutorService threads = Executors.newCachedThreadPool(Calls.THREADS);
     private final Deque<Sending> sending = new ArrayDeque<>();
     private final List<CompletedPart> sent = new ArrayList<>();
     private String uploadId = "";
@@ -143,11 +143,7 @@ final class S3Upload implements Store.Upload {
 
     private byte[] awaitOldest() {
         Sending oldest = sending.remove();
-        try {
-            sent.add(WatchedStore.result(store.location(path), oldest.answer(), Limits.STALL));
-        } catch (InterruptedException e) {
-            throw WatchedStore.interrupted(e);
-        }
+        sent.add(Calls.await(store.location(path), oldest.answer(), Limits.STALL));
         return oldest.buffer();
     }
 
@@ -186,7 +182,7 @@ final class S3Upload implements Store.Upload {
                 throw store.failure("written", path, new IOException("a part is still on its way"));
             }
         } catch (InterruptedException e) {
-            throw WatchedStore.interrupted(e);
+            throw Calls.interrupted(e);
         }
         // Some stores list an upload only by its whole key, so the search for unfinished ones would miss it.
         if (!completed && !uploadId.isEmpty()) {

@@ -48,7 +48,7 @@ final class VolumeUpload implements Store.Upload {
                     channel.force(false);
                     return true;
                 });
-                WatchedStore.THREADS.newThread(next).start();
+                Calls.THREADS.newThread(next).start();
                 syncing = next;
                 unsynced = 0;
             }

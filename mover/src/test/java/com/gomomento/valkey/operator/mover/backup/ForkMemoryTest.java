@@ -10,7 +10,9 @@ class ForkMemoryTest {
 
     /** Returns the estimate for a server of 500 MB. All sizes are in MB. */
     private long at(long millis, long copied, long ageSeconds, long keys, long writes) {
-        return memory.estimate(new ForkMemory.Sample(millis * 1_000_000, 500 * MB, copied * MB, ageSeconds, keys, writes, 0)) / MB;
+        return memory.estimate(
+                        new ForkMemory.Sample(millis * 1_000_000, 500 * MB, copied * MB, ageSeconds, keys, writes, 0))
+                / MB;
     }
 
     /** Otherwise a busy counter would fail every backup. */

@@ -95,7 +95,7 @@ final class UsersOnServers {
                         settled)));
         // A remembered check vouches for the stored file, and these servers have other users. So they are asked in
         // every step.
-        closed.getOrDefault(true, List.of()).forEach(checks::remove);
+        checks.keySet().removeIf(facts::isClosed);
         if (asked && facts.fill().isEmpty()) {
             rulings.forgetUnused();
         }

@@ -90,7 +90,9 @@ final class Check {
                 read(part, new FileCheck(part, target, copyEnds), target.largestValue());
             }
             // Only now, so that the message has the whole need.
-            target.primaries().forEach(needs::requireRoomIn);
+            target.primaries()
+                    .forEach(primary ->
+                            needs.requireRoomIn(primary, refill ? 0 : Needs.evictablePercent(parts, primary)));
         }
         return new Findings(
                 Map.copyOf(checksums),
@@ -102,10 +104,9 @@ final class Check {
 
     private void read(Part part, FileCheck check, long largestValue) {
         MessageDigest sha256 = sha256();
-        InputStream stored = store.read(part.path());
-        try (InputStream file =
-                new ReadAhead(part.sha256().isPresent() ? new DigestInputStream(stored, sha256) : stored)) {
-            RdbReader reader = RdbReader.withModuleValues(file, largestValue);
+        try (InputStream file = store.read(part.path())) {
+            RdbReader reader = RdbReader.withModuleValues(
+                    part.sha256().isPresent() ? new DigestInputStream(file, sha256) : file, largestValue);
             try {
                 Scan.run(part, reader, progress, check);
             } catch (RdbException e) {
@@ -184,7 +185,7 @@ final class Check {
             this.copyEnds = copyEnds;
             this.heartbeat = new Heartbeat(target);
             // Evictions of what an earlier attempt has left behind say nothing about this one.
-            target.allowEvictions(100);
+            target.allowEvictions(_ -> 100);
         }
 
         @Override

@@ -23,9 +23,6 @@ final class Copy implements Scan.Visitor {
 
     private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
 
-    /** A cache that was full to the byte does not quite fit a server of its size, because the mover's connection takes memory, too. */
-    private static final int EVICTABLE_PERCENT = 1;
-
     /**
      * The keys that did not arrive, for good reasons.
      *
@@ -58,7 +55,7 @@ final class Copy implements Scan.Visitor {
     Skipped run(List<Part> parts, Check.Findings findings) {
         try {
             // A refill shares its servers with live keys, and a cache that drops some is better than an empty one.
-            target.allowEvictions(refill ? 100 : EVICTABLE_PERCENT);
+            target.allowEvictions(primary -> refill ? 100 : Needs.evictablePercent(parts, primary));
             if (!refill) {
                 empty();
             }
@@ -121,7 +118,7 @@ final class Copy implements Scan.Visitor {
         // mover wrote.
         replace = !refill && part.sha256().isPresent();
         String changed = part.location() + " has changed since it was checked";
-        try (InputStream file = new ReadAhead(store.read(part.path()))) {
+        try (InputStream file = store.read(part.path())) {
             RdbReader reader = new RdbReader(file, target.largestValue());
             Scan.run(part, reader, progress, this);
             if (reader.checksum() != checksum) {

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.Value;
 import com.gomomento.valkey.operator.mover.sink.Primary;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -25,6 +26,15 @@ final class Needs {
 
     private static final long MEBIBYTE = 1 << 20;
 
+    /** A cache that was full to the byte does not quite fit a server of its size, because the mover's connection takes memory, too. */
+    private static final int EVICTABLE_PERCENT = 1;
+
+    /** For data that is known to have fitted this much memory. Another mode or release, or a table that has grown, takes more. */
+    private static final int EVICTABLE_PERCENT_IF_IT_FITTED = 10;
+
+    /** A full server is a little over {@code maxmemory} between two evictions. */
+    private static final double FITTED_SLACK = 1.02;
+
     private final long[] bySlot = new long[SlotSet.COUNT];
 
     void add(int slot, Entry.Key key, Primary primary) {
@@ -44,12 +54,27 @@ final class Needs {
         }
     }
 
-    void requireRoomIn(Primary primary) {
+    /** Returns how many of its keys a new server with an eviction policy may evict. */
+    static int evictablePercent(List<Part> parts, Primary primary) {
+        double took = 0;
+        for (Part part : parts) {
+            if (part.memoryBytes().isEmpty()) {
+                return EVICTABLE_PERCENT;
+            }
+            took += (double) part.memoryBytes().get()
+                    * part.slots().and(primary.slots()).size()
+                    / part.slots().size();
+        }
+        return took <= primary.memoryBytes() * FITTED_SLACK ? EVICTABLE_PERCENT_IF_IT_FITTED : EVICTABLE_PERCENT;
+    }
+
+    void requireRoomIn(Primary primary, int evictablePercent) {
         long bytes = IntStream.range(0, bySlot.length)
                 .filter(primary.slots()::contains)
                 .mapToLong(slot -> bySlot[slot])
                 .sum();
-        if (bytes > primary.roomBytes()) {
+        int keptPercent = primary.evictionPolicy().equals("noeviction") ? 100 : 100 - evictablePercent;
+        if (bytes / 100 * keptPercent > primary.roomBytes()) {
             throw primary.tooSmall("has room for " + primary.roomBytes() / MEBIBYTE + " MiB and would need at least "
                     + Math.ceilDiv(bytes, MEBIBYTE) + " MiB");
         }

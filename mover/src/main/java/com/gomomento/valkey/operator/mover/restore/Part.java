@@ -17,9 +17,16 @@ import java.util.Optional;
  * @param slots its keys of other slots are passed over
  * @param sha256 what the manifest states; a plain file has none
  * @param takenAt likewise
+ * @param memoryBytes likewise: what the whole file's data took in the server
  */
 record Part(
-        String path, String location, long bytes, SlotSet slots, Optional<String> sha256, Optional<Instant> takenAt) {
+        String path,
+        String location,
+        long bytes,
+        SlotSet slots,
+        Optional<String> sha256,
+        Optional<Instant> takenAt,
+        Optional<Long> memoryBytes) {
 
     /** Returns the files that have keys of these slots, after making sure that they are there. */
     static List<Part> of(Task task, Store store, SlotSet wanted) {
@@ -36,6 +43,7 @@ record Part(
                         store.location(path),
                         size(store, path, "correct spec.bootstrap.restore.files"),
                         wanted,
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty()))
                 .toList();
@@ -64,7 +72,8 @@ record Part(
                 bytes,
                 shard.slots().and(wanted),
                 Optional.of(shard.sha256()),
-                Optional.of(shard.takenAt()));
+                Optional.of(shard.takenAt()),
+                Optional.of(shard.memoryBytes()));
         if (bytes != shard.bytes()) {
             throw part.damaged("is damaged: it has " + bytes + " bytes, and its manifest states " + shard.bytes());
         }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * The operator's cluster as a place to write to. It has one connection to each primary, and never opens another. Commands for one shard
@@ -28,7 +29,7 @@ public final class Target implements AutoCloseable {
     private final List<Pipeline> pipelines = new ArrayList<>();
     private final List<Watch> watches = new ArrayList<>();
     private final int[] owners = new int[SlotSet.COUNT];
-    private int evictablePercent;
+    private ToIntFunction<Primary> evictablePercent = _ -> 0;
     private volatile long mark;
 
     private Target() {
@@ -110,7 +111,7 @@ public final class Target implements AutoCloseable {
      *
      * @param percent of the keys that {@link #restore} has sent to that server; 100 for any number
      */
-    public void allowEvictions(int percent) {
+    public void allowEvictions(ToIntFunction<Primary> percent) {
         evictablePercent = percent;
     }
 

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.mover.wire.Info;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.function.ToIntFunction;
 
 /** Watches what no reply to a write shows: a primary's role and slots, its evictions, and its replicas. */
 final class Watch {
@@ -55,7 +56,8 @@ final class Watch {
         return evicted;
     }
 
-    void verify(int evictablePercent) {
+    void verify(ToIntFunction<Primary> evictable) {
+        int evictablePercent = evictable.applyAsInt(primary);
         Cluster.Node node = primary.shard().primary();
         try {
             SlotSet lost = slots.minus(Servers.slots(primary.mode(), node, pipeline::ask));

@@ -7,6 +7,7 @@ import static com.gomomento.valkey.operator.harness.mover.Restores.ofFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServers;
@@ -63,6 +64,25 @@ class RestoreMemoryIT {
         long evicted = report.path("keys").asLong() - keys(target.primaries());
         assertThat(evicted).isLessThanOrEqualTo(keys(target.primaries()) / 99);
         assertThat(report.path("message").asText()).contains(evicted == 0 ? "" : "have evicted " + evicted + " key");
+    }
+
+    /** A server in Cluster mode has a table for each slot, so the same keys take more memory. */
+    @Test
+    void aCacheThatIsKnownToHaveFittedMayEvictMore() throws IOException {
+        MoverCluster target = MoverCluster.form(
+                servers.with("maxmemory 48mb").with("maxmemory-policy allkeys-lru"), Release.V9_1, 1, 0);
+        MoverCluster source = MoverCluster.standalone(servers, Release.V9_1, 0);
+        ValkeyServer full = source.primaries().getFirst();
+        ok(full, "EVAL", "for n = 1, 48000 do redis.call('SET', n, string.rep('x', 1000)) end return 'OK'", "0");
+        Eventually.holds(
+                "the evictions", Mover.LIMIT, () -> MoverCluster.info(full).is("current_eviction_exceeded_time", "0"));
+        Restores.save(full, store.resolve("full.rdb"));
+        Mover.assertEnded(Mover.run(store, source.backupTask(Mover.volume(store), "full", "1")), "Completed");
+
+        assertEnds(ofFiles(target, store, "full.rdb"), "Refused", "does not fit");
+        assertEnds(Restores.ofBackup(target, store, "full"), "Completed", "have evicted");
+        ok(target.primaries().getFirst(), "CONFIG", "SET", "maxmemory", "45mb");
+        assertEnds(Restores.ofBackup(target, store, "full"), "Refused", "does not fit");
     }
 
     @Test

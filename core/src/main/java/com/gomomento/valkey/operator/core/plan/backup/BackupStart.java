@@ -43,12 +43,11 @@ final class BackupStart {
         if (isNeededForSync(source, situation)) {
             return Optional.of("the new pod of shard " + source.shard().index() + " is in sync");
         }
-        long needed = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now())
-                ? CopyRoom.neededForBackup(source, situation)
-                : CopyRoom.needed(source, situation);
+        boolean mayGrow = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now());
+        long needed = mayGrow ? CopyRoom.neededForBackup(source, situation) : CopyRoom.needed(source, situation);
         return needed > CopyRoom.limit(source).orElse(Long.MAX_VALUE)
-                ? Optional.of("pod " + source.name() + " has the memory for a snapshot under the present load;"
-                        + " raise resources.memory, or lower maxmemory")
+                ? Optional.of("pod " + source.name() + " has the memory for a snapshot under the present load"
+                        + (mayGrow ? "" : "; raise resources.memory, or lower maxmemory"))
                 : Optional.empty();
     }
 

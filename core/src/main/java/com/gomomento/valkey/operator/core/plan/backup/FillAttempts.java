@@ -4,12 +4,16 @@ import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Takes a restore or an import one step further. An attempt belongs to the primaries that it began with. If one of them is replaced, its
@@ -127,10 +131,17 @@ final class FillAttempts {
                         inputs(source, now),
                         now.primaries().stream()
                                 .map(owner -> owner.answer().orElseThrow())
-                                .map(answer -> answer.memory().maxBytes() + " " + answer.directives())
+                                .map(answer -> answer.memory().maxBytes() + " " + lasting(answer.directives()))
                                 .toList()
                                 .toString(),
                         situation.declaration().requests().getOrDefault(Fill.RETRY, ""))
                 .hex();
+    }
+
+    /** Leaves out the directives for copies, which change with each resize and would repeat a refused restore for ever. */
+    private static List<Map.Entry<String, String>> lasting(SortedMap<String, String> directives) {
+        return directives.entrySet().stream()
+                .filter(directive -> !ServerConfig.isOfCopies(directive.getKey()))
+                .toList();
     }
 }

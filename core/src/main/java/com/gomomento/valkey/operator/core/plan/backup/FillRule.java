@@ -124,7 +124,10 @@ public final class FillRule implements Rule {
                     fill.progress().keys());
             return;
         }
-        draft.wakeWithin(fill.needsMover() || fill.attempt().retryAt().isPresent() ? POLL : POLL.multipliedBy(5));
+        // An import may follow for days, and each step asks the closed servers for their users.
+        boolean idles = fill.state() == Fill.State.FOLLOWING && !Movers.isToCutOver(situation);
+        boolean soon = !idles && (fill.needsMover() || fill.attempt().retryAt().isPresent());
+        draft.wakeWithin(soon ? POLL : POLL.multipliedBy(5));
         Stream.of(BackupAction.Start.key(fill.user()), BackupAction.CutOver.KEY)
                 .flatMap(key -> BackupWords.refusal(key, situation.ledger()).stream())
                 .forEach(sentence -> draft.because(Reason.Kind.REFUSED, sentence));

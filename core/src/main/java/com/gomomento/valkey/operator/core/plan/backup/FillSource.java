@@ -45,7 +45,7 @@ sealed interface FillSource {
                 .map(lost -> ofRefill(lost.slots(), fill, view.get(), situation))
                 .or(() -> situation.declaration().details().bootstrap().map(asked -> ofBootstrap(asked, view.get())))
                 .orElseGet(() -> new Awaited("spec.bootstrap was removed before all data had arrived;"
-                        + " put it back, or delete the cluster and create it again"));
+                        + " delete the cluster and create it again"));
     }
 
     private static FillSource ofRefill(SlotSet slots, Fill fill, BackupView view, Situation situation) {

@@ -27,12 +27,7 @@ public final class Movers {
     public static List<BackupAction> actions(Situation situation) {
         Optional<Fill> fill = Filling.of(situation).filter(Fill::needsMover);
         BackupView view = situation.cluster().kubernetes().backups();
-        boolean cutOver = situation
-                .declaration()
-                .details()
-                .bootstrap()
-                .filter(asked -> asked instanceof Bootstrap.Import wish && wish.cutOver())
-                .isPresent();
+        boolean cutOver = isToCutOver(situation);
         List<BackupAction> actions = new ArrayList<>();
         for (Mover mover : view.movers()) {
             boolean wanted = fill.filter(asked ->
@@ -49,6 +44,16 @@ public final class Movers {
                 .flatMap(asked -> task(asked, situation))
                 .ifPresent(task -> actions.add(new BackupAction.Start(task)));
         return actions;
+    }
+
+    /** True if the user asks for the cut-over of an import. */
+    static boolean isToCutOver(Situation situation) {
+        return situation
+                .declaration()
+                .details()
+                .bootstrap()
+                .filter(asked -> asked instanceof Bootstrap.Import wish && wish.cutOver())
+                .isPresent();
     }
 
     private static Optional<MoverTask> task(Fill fill, Situation situation) {

@@ -34,7 +34,9 @@ public final class Filling {
 
     /** Returns the end of a sentence about slots whose data is lost, if they simply come back. */
     public static String ifEmpty(String words, Situation situation) {
-        return onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY ? words : "";
+        boolean empty = onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY
+                && of(situation).filter(Fill::isBootstrapping).isEmpty();
+        return empty ? words : "";
     }
 
     /** True if a member may get slots that have no owner. If they are to be filled, its server must have been closed to clients. */

@@ -6,7 +6,9 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -57,11 +59,12 @@ record AccessFacts(
         return servers.containsKey(member) && id(member).equals(server);
     }
 
-    /** True if a member's shard is being filled. */
+    /** True if a member's shard is being filled, or may be. A server can outlive its pod, and must not be opened for that. */
     boolean isClosed(NodeName member) {
-        return fill.flatMap(
-                        work -> Optional.ofNullable(view.pods().get(member)).filter(pod -> work.closes(pod.shard())))
-                .isPresent();
+        Optional<ShardId> shard = Optional.ofNullable(view.pods().get(member))
+                .map(PodView::shard)
+                .or(() -> Optional.ofNullable(view.records().get(member)).map(NodeRecord::shard));
+        return fill.filter(work -> shard.map(work::closes).orElse(true)).isPresent();
     }
 
     /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */

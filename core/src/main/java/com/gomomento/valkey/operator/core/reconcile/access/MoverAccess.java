@@ -14,6 +14,9 @@ final class MoverAccess {
     /** Clients can still log in, ping and ask for the topology. So they wait, as they do for a failover, and don't give up. */
     private static final String NO_KEYS = " resetkeys -@read -@write -@keyspace -@scripting";
 
+    /** A server that is refilled may hold live keys of other slots. */
+    private static final String NO_FLUSH = " -flushall -function|flush";
+
     private MoverAccess() {}
 
     /** Returns the lines of the client users and, if the cluster takes backups, of the user that reads the snapshots. */
@@ -39,8 +42,9 @@ final class MoverAccess {
                                         .map(rules -> rules + NO_KEYS)
                                         .toList()))
                 .map(Account::line);
-        return Stream.concat(others, Stream.of(line(fill.user(), fill.attempt().number(), facts)))
-                .collect(Collectors.joining("\n"));
+        String mover =
+                line(fill.user(), fill.attempt().number(), facts) + (fill.lost().isPresent() ? NO_FLUSH : "");
+        return Stream.concat(others, Stream.of(mover)).collect(Collectors.joining("\n"));
     }
 
     /** True if a server has the users of {@link #closed}. */

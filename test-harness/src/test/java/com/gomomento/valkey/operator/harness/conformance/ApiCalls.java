@@ -141,8 +141,8 @@ final class ApiCalls implements AutoCloseable {
 
     static String apiVersion(Kind kind) {
         return switch (kind) {
-            case CLUSTER, NODE, CONFIG, IMAGE -> ValkeyKind.API_VERSION;
-            case POD, SERVICE, CONFIG_MAP, SECRET -> "v1";
+            case CLUSTER, NODE, CONFIG, IMAGE, BACKUP -> ValkeyKind.API_VERSION;
+            case POD, MOVER, SERVICE, CONFIG_MAP, SECRET -> "v1";
             case DISRUPTION_BUDGET -> "policy/v1";
         };
     }
@@ -153,7 +153,8 @@ final class ApiCalls implements AutoCloseable {
             case NODE -> ValkeyKind.NODE.kind();
             case CONFIG -> ValkeyKind.CONFIG.kind();
             case IMAGE -> ValkeyKind.IMAGE.kind();
-            case POD -> "Pod";
+            case BACKUP -> ValkeyKind.BACKUP.kind();
+            case POD, MOVER -> "Pod";
             case SERVICE -> "Service";
             case CONFIG_MAP -> "ConfigMap";
             case SECRET -> "Secret";

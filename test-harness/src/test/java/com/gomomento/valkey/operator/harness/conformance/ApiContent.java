@@ -61,7 +61,7 @@ final class ApiContent {
             case CONFIG_MAP -> new Content.ServerConfig(text(value));
             case SECRET -> new Content.Access(new AclFile(text(value), "replication"));
             case DISRUPTION_BUDGET -> new Content.DisruptionBudget(value);
-            case CONFIG, IMAGE -> throw new IllegalArgumentException(kind + " is not compared");
+            case CONFIG, IMAGE, BACKUP, MOVER -> throw new IllegalArgumentException(kind + " is not compared");
         };
     }
 
@@ -83,8 +83,13 @@ final class ApiContent {
             case Content.ServerConfig _ -> new Content.ServerConfig(text(value));
             case Content.Access _ -> new Content.Access(new AclFile(text(value), "replication"));
             case Content.DisruptionBudget _ -> new Content.DisruptionBudget(value);
-            case Content.Credentials _, Content.Config _, Content.Image _, Content.ForClients _ ->
-                throw new IllegalArgumentException(before + " is not compared");
+            case Content.Credentials _,
+                    Content.Config _,
+                    Content.Image _,
+                    Content.ForClients _,
+                    Content.ValkeyBackup _,
+                    Content.MoverPod _,
+                    Content.MoverLogin _ -> throw new IllegalArgumentException(before + " is not compared");
         };
     }
 
@@ -195,8 +200,13 @@ final class ApiContent {
             case Content.ServerConfig(String file) -> file;
             case Content.Access(AclFile file) -> file.users();
             case Content.DisruptionBudget(int least) -> "minAvailable=" + least;
-            case Content.Credentials _, Content.Config _, Content.Image _, Content.ForClients _ ->
-                throw new IllegalArgumentException(content + " is not compared");
+            case Content.Credentials _,
+                    Content.Config _,
+                    Content.Image _,
+                    Content.ForClients _,
+                    Content.ValkeyBackup _,
+                    Content.MoverPod _,
+                    Content.MoverLogin _ -> throw new IllegalArgumentException(content + " is not compared");
         };
     }
 
@@ -227,7 +237,7 @@ final class ApiContent {
                 Map.of(
                         SPEC,
                         Map.of("minAvailable", value, "selector", Map.of("matchLabels", Map.of("nobody", "at-all"))));
-            case CONFIG, IMAGE -> throw new IllegalArgumentException(kind + " is not compared");
+            case CONFIG, IMAGE, BACKUP, MOVER -> throw new IllegalArgumentException(kind + " is not compared");
         };
     }
 
@@ -245,7 +255,7 @@ final class ApiContent {
                         Map.of(
                                 "users.acl",
                                 Base64.getEncoder().encodeToString(text(value).getBytes(StandardCharsets.UTF_8))));
-            case CONFIG, IMAGE -> throw new IllegalArgumentException(kind + " is not compared");
+            case CONFIG, IMAGE, BACKUP, MOVER -> throw new IllegalArgumentException(kind + " is not compared");
         };
     }
 
@@ -311,7 +321,7 @@ final class ApiContent {
                         StandardCharsets.UTF_8);
             case DISRUPTION_BUDGET ->
                 "minAvailable=" + spec.path("minAvailable").asText();
-            case CONFIG, IMAGE -> throw new IllegalArgumentException(kind + " is not compared");
+            case CONFIG, IMAGE, BACKUP, MOVER -> throw new IllegalArgumentException(kind + " is not compared");
         };
     }
 

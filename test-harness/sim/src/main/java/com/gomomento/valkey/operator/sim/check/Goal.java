@@ -227,7 +227,10 @@ public final class Goal {
                                         .filter(object -> object.content() instanceof Content.ServerConfig)
                                         .count()
                                 == 1
-                        && truth.owned(Kind.SECRET, uid).size() == 2
+                        && truth.owned(Kind.SECRET, uid).stream()
+                                        .filter(secret -> !(secret.content() instanceof Content.MoverLogin))
+                                        .count()
+                                == 2
                         && truth.owned(Kind.DISRUPTION_BUDGET, uid).size() == 1;
         return whole
                 ? Optional.empty()

@@ -1,12 +1,14 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -76,6 +78,15 @@ public abstract class Invariant {
 
     /** An operator has just looked at a cluster and found that it matches its spec. */
     public void foundActive(String clusterUid) {}
+
+    /** A client got the acknowledgement of a write to a slot. */
+    public void served(Roster.Instance instance, int slot) {}
+
+    /** A mover is about to write a key to a server or, if {@code flush} is true, to delete all its keys. */
+    public void filling(Roster.Instance instance, boolean flush) {}
+
+    /** An operator has planned this status, in a step that began at {@code since}. */
+    public void planned(ClusterStatus status, Instant since) {}
 
     /** An operator wrote an entry to its journal. */
     public void told(Journal.Entry entry) {}

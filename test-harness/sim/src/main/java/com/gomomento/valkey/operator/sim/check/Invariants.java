@@ -1,12 +1,14 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener.Verb;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -120,6 +122,21 @@ public final class Invariants implements WriteListener {
     /** An operator has looked at a cluster and found that it matches its spec. */
     public void foundActive(String clusterUid) {
         all.forEach(invariant -> invariant.foundActive(clusterUid));
+    }
+
+    /** A client got the acknowledgement of a write to a slot. */
+    public void served(Roster.Instance instance, int slot) {
+        all.forEach(invariant -> invariant.served(instance, slot));
+    }
+
+    /** A mover is about to write a key to a server or, if {@code flush} is true, to delete all its keys. */
+    public void filling(Roster.Instance instance, boolean flush) {
+        all.forEach(invariant -> invariant.filling(instance, flush));
+    }
+
+    /** An operator has planned this status, in a step that began at {@code since}. */
+    public void planned(ClusterStatus status, Instant since) {
+        all.forEach(invariant -> invariant.planned(status, since));
     }
 
     /** An operator wrote an entry to its journal. */

@@ -5,8 +5,8 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 
 /**
- * S14: an operator writes only the status of ValkeyClusters and objects that a ValkeyCluster owns. It creates no other
- * objects.
+ * S14: an operator writes only the status of ValkeyClusters and objects that a ValkeyCluster owns. It creates no other objects, except
+ * ValkeyBackups, which {@link Retention} guards.
  */
 public final class Ownership extends Invariant {
 
@@ -21,6 +21,11 @@ public final class Ownership extends Invariant {
             check(
                     verb == WriteListener.Verb.UPDATE
                             && before.cluster().spec().equals(after.cluster().spec()),
+                    "an operator wrote more than the status of " + before.key());
+        } else if (before.key().kind() == Kind.BACKUP) {
+            check(
+                    before.backup().clusterRef().equals(after.backup().clusterRef())
+                            && before.backup().keep().equals(after.backup().keep()),
                     "an operator wrote more than the status of " + before.key());
         } else {
             check(before.owner().isPresent(), "an operator wrote to " + before.key() + ", which no cluster owns");

@@ -23,7 +23,9 @@ public final class Secrecy extends Invariant {
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
-        if (after.key().kind() == Kind.CLUSTER || after.key().kind() == Kind.NODE) {
+        if (after.key().kind() == Kind.CLUSTER
+                || after.key().kind() == Kind.NODE
+                || after.key().kind() == Kind.BACKUP) {
             check(!after.content().toString().contains(MARK), after.key() + " contains a password");
         }
     }

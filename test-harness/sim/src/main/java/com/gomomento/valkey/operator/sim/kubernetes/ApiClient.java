@@ -53,8 +53,12 @@ final class ApiClient {
     }
 
     Reply create(ObjectKey key, String owner, Content content) {
+        return create(key, Optional.of(owner), content);
+    }
+
+    Reply create(ObjectKey key, Optional<String> owner, Content content) {
         return call(true, () -> {
-            Reply reply = api.create(key, Optional.of(owner), content);
+            Reply reply = api.create(key, owner, content);
             if (reply instanceof Reply.Found(Stored made)) {
                 writes.wrote(Verb.CREATE, made, made);
             }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,7 @@ public final class ApiServer {
     private long uids;
     private Resizing resizing = Resizing.COMPLETE;
     private long podQuota = Long.MAX_VALUE;
+    private List<Kind> kinds = List.copyOf(EnumSet.complementOf(EnumSet.of(Kind.BACKUP, Kind.MOVER)));
 
     /** Creates an empty store. */
     public ApiServer(Timeline timeline, Dice dice) {
@@ -75,6 +77,16 @@ public final class ApiServer {
     /** Calls {@code listener} for every change, at the moment it happens and without the delay of a watch. */
     public void listen(Consumer<Change> listener) {
         listeners.add(listener);
+    }
+
+    /** Adds ValkeyBackups and movers to the kinds. Call it before an operator starts. */
+    public void installBackups() {
+        kinds = List.of(Kind.values());
+    }
+
+    /** Returns the kinds that operators watch. */
+    public List<Kind> kinds() {
+        return kinds;
     }
 
     /** Returns the object as it is now. */
@@ -320,6 +332,9 @@ public final class ApiServer {
      * processes are gone. All other objects are removed at once.
      */
     private static boolean lingers(Stored object) {
+        if (object.content() instanceof Content.MoverPod mover) {
+            return !mover.report().isFinal();
+        }
         return object.content() instanceof Content.Pod pod
                 && pod.state().machine().isPresent()
                 && !pod.state().finished();

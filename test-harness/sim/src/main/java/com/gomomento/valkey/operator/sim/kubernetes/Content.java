@@ -1,5 +1,8 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -76,6 +79,7 @@ public sealed interface Content {
      * @param podAnnotations {@code spec.podAnnotations}
      * @param paused {@code spec.paused}
      * @param reach {@code spec.mode}, {@code spec.service} and {@code spec.external}
+     * @param data {@code spec.backup} and {@code spec.bootstrap}
      */
     record Spec(
             String config,
@@ -83,7 +87,20 @@ public sealed interface Content {
             int replicasPerShard,
             SortedMap<String, String> podAnnotations,
             boolean paused,
-            Reach reach) {
+            Reach reach,
+            DataSpec data) {
+
+        /** Creates the spec of a cluster that begins empty, and has no backups. */
+        public Spec(
+                String config,
+                int shards,
+                int replicasPerShard,
+                SortedMap<String, String> podAnnotations,
+                boolean paused,
+                Reach reach) {
+            this(config, shards, replicasPerShard, podAnnotations, paused, reach, DataSpec.NONE);
+        }
+
         /** Copies the map. */
         public Spec {
             podAnnotations = Check.sortedCopy(podAnnotations);
@@ -101,7 +118,12 @@ public sealed interface Content {
 
         /** Returns a copy with another mode and other Services. */
         public Spec with(Reach other) {
-            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other);
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, other, data);
+        }
+
+        /** Returns a copy with other backups and other first data. */
+        public Spec with(DataSpec other) {
+            return new Spec(config, shards, replicasPerShard, podAnnotations, paused, reach, other);
         }
 
         /** Returns {@code spec.acl}. Users who open a cluster to the outside add a user in the same edit, and remove both together. */
@@ -301,4 +323,24 @@ public sealed interface Content {
 
     /** A ValkeyImage. */
     record Image(Catalog.Image image) implements Content {}
+
+    /**
+     * A ValkeyBackup.
+     *
+     * @param scheduled true if an operator has created it
+     * @param keep the annotation {@link Backup#KEEP}
+     */
+    record ValkeyBackup(String clusterRef, boolean scheduled, Optional<Boolean> keep, BackupStatus status)
+            implements Content {}
+
+    /**
+     * The Pod of a mover.
+     *
+     * @param cutOver true if it was told to cut over
+     * @param report the last line of its log, or how it has ended
+     */
+    record MoverPod(MoverTask task, boolean cutOver, MoverReport report) implements Content {}
+
+    /** The Secret with the password of a mover. */
+    record MoverLogin(SecretText password) implements Content {}
 }

@@ -22,5 +22,9 @@ public enum Kind {
     /** Secret. */
     SECRET,
     /** PodDisruptionBudget. */
-    DISRUPTION_BUDGET
+    DISRUPTION_BUDGET,
+    /** ValkeyBackup. */
+    BACKUP,
+    /** The Pod of a mover. Operators have a watch of its own for these. */
+    MOVER
 }

@@ -45,14 +45,14 @@ public final class Mirror {
             ApiServer api, Timeline timeline, Dice dice, ApiWeather weather, Life life, Consumer<ClusterKey> wake) {
         this.wake = wake;
         this.dice = dice;
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : api.kinds()) {
             KindMirror mirror = new KindMirror(this::changed);
             mirrors.put(kind, mirror);
             feeds.put(
                     kind, new WatchFeed(kind, api, timeline, dice.split(), mirror, weather, life, () -> listed(kind)));
         }
         api.listen(change -> feed(change.object().key().kind()).deliverNews());
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : api.kinds()) {
             if (kind != Kind.POD) {
                 feed(kind).list(dice.below((int) START_AT_MOST_MILLIS));
             }
@@ -78,7 +78,7 @@ public final class Mirror {
      * @param silentMillis time until the watches report what has happened since
      */
     public void rewind(long version, long silentMillis) {
-        for (Kind kind : Kind.values()) {
+        for (Kind kind : feeds.keySet()) {
             feed(kind).rewind(version, silentMillis);
         }
     }
@@ -88,9 +88,17 @@ public final class Mirror {
         feeds.values().forEach(WatchFeed::mend);
     }
 
-    /** True if every kind was listed at least once. */
+    /** True if every kind was listed at least once. Operators don't wait for ValkeyBackups. */
     public boolean ready() {
-        return synced.size() == Kind.values().length;
+        return synced.size() + (watches(Kind.BACKUP) && !hasListed(Kind.BACKUP) ? 1 : 0) == feeds.size();
+    }
+
+    boolean watches(Kind kind) {
+        return feeds.containsKey(kind);
+    }
+
+    boolean hasListed(Kind kind) {
+        return synced.containsKey(kind);
     }
 
     KindMirror of(Kind kind) {
@@ -139,6 +147,9 @@ public final class Mirror {
         }
         if (first && ready()) {
             of(Kind.CLUSTER).all().forEach(this::changed);
+            if (hasListed(Kind.BACKUP)) {
+                of(Kind.BACKUP).all().forEach(this::changed);
+            }
         }
     }
 
@@ -149,7 +160,10 @@ public final class Mirror {
         switch (object.key().kind()) {
             case CLUSTER -> wake.accept(key(object));
             case CONFIG, IMAGE -> of(Kind.CLUSTER).all().forEach(cluster -> wake.accept(key(cluster)));
-            case NODE, POD, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->
+            case BACKUP ->
+                wake.accept(
+                        new ClusterKey(object.key().namespace(), object.backup().clusterRef()));
+            case NODE, POD, SERVICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET, MOVER ->
                 of(Kind.CLUSTER).all().stream()
                         .filter(cluster -> object.ownedBy(cluster.uid()))
                         .forEach(cluster -> wake.accept(key(cluster)));

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -31,6 +32,20 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
     /** Returns the key of an object in the catalog. */
     public static ObjectKey catalog(Kind kind, String name) {
         return new ObjectKey(kind, "", name);
+    }
+
+    /** Returns the key of a ValkeyBackup in a cluster's namespace. */
+    public static ObjectKey backup(ClusterKey cluster, String name) {
+        return new ObjectKey(Kind.BACKUP, cluster.namespace(), name);
+    }
+
+    /** Returns the key of the Secret that this pod of a mover mounts. */
+    public static ObjectKey loginOf(ObjectKey mover) {
+        return new ObjectKey(Kind.SECRET, mover.namespace(), mover.name());
+    }
+
+    static ObjectKey mover(ClusterKey cluster, MoverUser user) {
+        return of(Kind.MOVER, cluster, "-" + user.purpose());
     }
 
     static ObjectKey service(ClusterKey cluster) {

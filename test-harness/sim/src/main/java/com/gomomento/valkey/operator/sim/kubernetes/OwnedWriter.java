@@ -145,7 +145,9 @@ final class OwnedWriter {
     Reply fetch(ObjectKey key) {
         Reply reply = api.get(key);
         if (reply instanceof Reply.Found(Stored object)
-                && (key.kind() == Kind.CLUSTER || object.owner().isPresent())) {
+                && (key.kind() == Kind.CLUSTER
+                        || key.kind() == Kind.BACKUP
+                        || object.owner().isPresent())) {
             mirror.of(key.kind()).written(object);
         }
         return reply;

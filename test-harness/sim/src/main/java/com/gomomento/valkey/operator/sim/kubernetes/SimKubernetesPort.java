@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
@@ -48,6 +49,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final ApiClient client;
     private final Nodes nodes;
     private final Admission admission;
+    private final SimBackupPort backups;
 
     /** Creates the port for the operator process with this {@code life}. */
     public SimKubernetesPort(
@@ -64,6 +66,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.admission = api.admission();
         this.client = new ApiClient(api, timeline, dice.split(), weather, life, writes);
         this.runner = new ActionRunner(client, mirror);
+        this.backups = new SimBackupPort(client, mirror);
     }
 
     @Override
@@ -118,6 +121,11 @@ public final class SimKubernetesPort implements KubernetesPort {
         return runner.publish(owner, observed, status);
     }
 
+    @Override
+    public Optional<BackupPort> backups() {
+        return mirror.watches(Kind.BACKUP) ? Optional.of(backups) : Optional.empty();
+    }
+
     private Present present(ClusterKey key, Stored cluster) {
         String uid = cluster.uid();
         SortedMap<NodeName, NodeRecord> records = new TreeMap<>();
@@ -148,8 +156,12 @@ public final class SimKubernetesPort implements KubernetesPort {
                 || !forClients.byKey().isEmpty()) {
             view = view.withClientObjects(forClients);
         }
+        ClusterDeclaration declaration = declaration(key, cluster);
+        if (mirror.hasListed(Kind.BACKUP)) {
+            view = view.withBackups(backups.view(declaration));
+        }
         return new Present(
-                declaration(key, cluster),
+                declaration,
                 mirror.catalog(),
                 view.withSurroundings(nodes.surroundings()),
                 cluster.cluster().status());
@@ -168,7 +180,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     /** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
-        return new ClusterDeclaration(
+        ClusterDeclaration declaration = new ClusterDeclaration(
                         key,
                         cluster.uid(),
                         content.generation(),
@@ -186,6 +198,9 @@ public final class SimKubernetesPort implements KubernetesPort {
                         content.spec().podAnnotations(),
                         content.spec().paused())
                 .withReach(content.spec().reach());
+        return content.spec().data().equals(DataSpec.NONE)
+                ? declaration
+                : content.spec().data().addTo(declaration);
     }
 
     /** Returns the limits that Kubernetes makes of these quantities. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -58,5 +59,19 @@ public record Stored(
     /** Returns the content of a ValkeyNode. Call it only for ValkeyNodes. */
     public Content.Node node() {
         return (Content.Node) content;
+    }
+
+    /** Returns a ValkeyBackup as the core has it. Call it only for ValkeyBackups. */
+    public Backup backup() {
+        Content.ValkeyBackup backup = (Content.ValkeyBackup) content;
+        return new Backup(
+                key.name(),
+                uid,
+                Long.toString(version),
+                createdAt,
+                backup.clusterRef(),
+                backup.scheduled(),
+                backup.keep(),
+                backup.status());
     }
 }

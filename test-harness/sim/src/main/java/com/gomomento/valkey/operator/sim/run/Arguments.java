@@ -70,9 +70,10 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
             case SHARDED -> Scenarios.draw(seed);
             case "standalone" -> Scenarios.drawStandalone(seed);
             case "external" -> Scenarios.drawExternal(seed);
+            case "backups" -> Scenarios.drawBackups(seed);
             default ->
                 throw new IllegalArgumentException(
-                        "--worlds is '" + worlds() + "', allowed are sharded, standalone and external");
+                        "--worlds is '" + worlds() + "', allowed are sharded, standalone, external and backups");
         };
     }
 

@@ -104,4 +104,23 @@ public final class Acl {
                         .forEach(login -> logins.add(account.name() + " " + login)));
         return logins;
     }
+
+    /** True if this user can log in with this password now. */
+    public boolean admits(String username, SecretText password) {
+        Account account = accounts.get(username);
+        return account != null && account.logins().containsAll(List.of("on", "#" + password.sha256Hex()));
+    }
+
+    /** True if a connection that has logged in like this is still open. A new password alone closes none. */
+    public boolean keeps(String username, SecretText password) {
+        return connected.getOrDefault(username, Set.of()).contains("#" + password.sha256Hex());
+    }
+
+    /** False if every client that can log in is refused all writes. {@code +@all} alone names no key. */
+    public boolean servesClients() {
+        return accounts.values().stream()
+                .filter(account -> !account.internal() && account.logins().contains("on"))
+                .flatMap(account -> account.permissions().stream())
+                .anyMatch(rules -> !rules.equals("+@all") && !rules.contains("-@write"));
+    }
 }

@@ -273,7 +273,8 @@ final class Replication {
     private void beginCopy(long mine) {
         if (mine == attempt && source.isPresent() && network.reaches(server, source.get())) {
             state = State.SYNCING;
-            if (network.now() - askedAt < source.get().copyDelayMillis()) {
+            if (network.now() - askedAt < source.get().copyDelayMillis()
+                    || source.get().sendsSnapshot()) {
                 network.after(ValkeyNetwork.ROUND_MILLIS, () -> beginCopy(mine));
                 return;
             }

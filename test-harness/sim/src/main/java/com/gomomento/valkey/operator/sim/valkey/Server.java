@@ -7,10 +7,13 @@ import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +44,7 @@ public final class Server extends ServerProcess {
 
     private Optional<Standalone> standalone = Optional.empty();
     private boolean stateDirty = true;
+    private BooleanSupplier snapshot = () -> false;
 
     Server(
             ValkeyNetwork network,
@@ -258,6 +262,22 @@ public final class Server extends ServerProcess {
     /** Reads a key for a client that an {@link Reply.Kind#ASK} sent here. */
     public Reply readAsking(int slot, int key) {
         return answer(() -> clients.read(slot, key, true));
+    }
+
+    /** {@code FLUSHALL}. Call it only for a primary that answers. */
+    public void flushAll() {
+        replication.drop(List.copyOf(data.all().keySet()));
+    }
+
+    /** Forks for a snapshot, and returns its keys. No replica gets a full sync for as long as {@code reads} is true. */
+    public SortedMap<Long, Long> snapshot(BooleanSupplier reads) {
+        snapshot = reads;
+        return new TreeMap<>(data.all());
+    }
+
+    /** True while somebody reads a {@link #snapshot}. */
+    public boolean sendsSnapshot() {
+        return snapshot.getAsBoolean();
     }
 
     /** Serves more clients than those that write and read single keys. */

@@ -7,13 +7,16 @@ import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.store.ImportSource;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The clients of one cluster. They write keys in many slots, follow redirections, and remember which writes were
@@ -31,6 +34,7 @@ final class Clients {
     private final Dice dice;
     private final List<Integer> slots = new ArrayList<>();
     private final Map<Integer, String> ipOfSlot = new HashMap<>();
+    private final Set<String> lasting = new HashSet<>();
     private long versions;
     private long acknowledged;
     private boolean stopped;
@@ -67,6 +71,10 @@ final class Clients {
     private void write(Stored object) {
         int slot = dice.pick(slots);
         versions++;
+        // The first write to a slot makes a key that only a backup can bring back.
+        int key = world.backups().isPresent() && !lasting.contains(object.uid() + " " + slot)
+                ? ImportSource.LASTING_KEY
+                : 0;
         Optional<Server> server = Optional.ofNullable(ipOfSlot.get(slot))
                 .flatMap(world.network()::at)
                 .or(() -> object.cluster().spec().reach().isStandalone()
@@ -74,12 +82,17 @@ final class Clients {
                         : anybody(object.uid()));
         boolean asking = false;
         for (int i = 0; i < REDIRECTIONS && server.isPresent(); i++) {
+            if (world.backups().isPresent() && !server.get().acl().servesClients()) {
+                // NOPERM comes before any redirection.
+                ipOfSlot.remove(slot);
+                return;
+            }
             Reply reply = asking
-                    ? server.get().writeAsking(slot, 0, versions)
-                    : server.get().write(slot, 0, versions);
+                    ? server.get().writeAsking(slot, key, versions)
+                    : server.get().write(slot, key, versions);
             switch (reply.kind()) {
                 case OK -> {
-                    acknowledge(object, slot, server.get());
+                    acknowledge(object, slot, key, server.get());
                     return;
                 }
                 case MOVED, ASK -> {
@@ -98,7 +111,7 @@ final class Clients {
         ipOfSlot.remove(slot);
     }
 
-    private void acknowledge(Stored object, int slot, Server server) {
+    private void acknowledge(Stored object, int slot, int key, Server server) {
         boolean own = world.roster()
                 .find(server.id())
                 .filter(process -> process.clusterUid().equals(object.uid()))
@@ -106,7 +119,11 @@ final class Clients {
         ipOfSlot.put(slot, server.ip());
         if (own) {
             acknowledged++;
-            world.invariants().lastCopy().acknowledged(object.uid(), slot, 0, versions);
+            if (key == ImportSource.LASTING_KEY) {
+                lasting.add(object.uid() + " " + slot);
+            }
+            world.invariants().served(world.roster().find(server.id()).orElseThrow(), slot);
+            world.invariants().lastCopy().acknowledged(object.uid(), slot, key, versions);
         } else {
             // Another cluster has this address now. A real client would notice, because its password would be refused.
             ipOfSlot.remove(slot);

@@ -111,6 +111,7 @@ public final class Course {
         world.trace().tell("world", "all is as wished");
         stayQuiet();
         world.invariants().lastCopy().atTheEnd();
+        world.backups().ifPresent(Backups::atTheEnd);
         return converged - healed;
     }
 
@@ -119,7 +120,9 @@ public final class Course {
         long since = healed;
         while (true) {
             world.timeline().passUntil(world.timeline().nowMillis() + LOOK_EVERY_MILLIS);
-            Optional<String> gap = goal.firstGap().or(() -> UsersInForce.firstGap(world.truth()));
+            Optional<String> gap = goal.firstGap()
+                    .or(() -> UsersInForce.firstGap(world.truth()))
+                    .or(() -> world.backups().flatMap(Backups::firstGap));
             if (gap.isEmpty()) {
                 if (world.timeline().nowMillis() - since >= SETTLED_MILLIS) {
                     return since;

@@ -49,6 +49,7 @@ final class Faults {
         world.api().limitPods(Long.MAX_VALUE);
         world.calmDown();
         users.settle();
+        world.backups().ifPresent(Backups::heal);
     }
 
     void strike(Happening happening) {
@@ -87,6 +88,8 @@ final class Faults {
                 deleteOne(dice, List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.DISRUPTION_BUDGET));
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
             case PARTITION -> lasting(dice, 1_000, 70_000, partitions.begin(dice));
+            case WISH_BACKUP, WISH_RETENTION, END_MOVER, ZOMBIE_MOVER, KILL_UNDER_MOVER, STORE_DOWN, STORE_SLOW ->
+                world.backups().ifPresent(backups -> backups.strike(happening.kind(), dice));
             case BY_HAND -> byHand(dice);
             case FALSE_ALARM -> falseAlarm(dice);
             case TAMPER_WITH_USERS -> new UserFaults(world).tamper(dice);
@@ -342,9 +345,7 @@ final class Faults {
             }
             default ->
                 operator.disturbWatch(
-                        dice.pick(List.of(Kind.values())),
-                        dice.between(500, 30_000),
-                        kind == Happening.Kind.WATCH_ANEW);
+                        dice.pick(world.api().kinds()), dice.between(500, 30_000), kind == Happening.Kind.WATCH_ANEW);
         }
     }
 

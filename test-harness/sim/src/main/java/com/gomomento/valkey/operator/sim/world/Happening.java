@@ -107,7 +107,21 @@ public record Happening(long atMillis, Kind kind, long salt) {
          * The pods of a Kubernetes node can't reach the others for a while. Each operator is on either side, and all kubelets go on reporting. */
         PARTITION,
         /** The user opens a cluster to clients outside of Kubernetes, or closes it again. */
-        WISH_OUTSIDE
+        WISH_OUTSIDE,
+        /** The user creates a ValkeyBackup. */
+        WISH_BACKUP,
+        /** The user changes the retention or {@code onShardLoss}, or annotates or deletes a ValkeyBackup. */
+        WISH_RETENTION,
+        /** The next mover is killed or refuses its task, or somebody deletes its pod. */
+        END_MOVER,
+        /** The kubelet of the next mover is cut off for a while. Its process may be frozen, and its pod may be deleted. */
+        ZOMBIE_MOVER,
+        /** A primary or a whole shard ends while the next mover works on it, or just when that is done. */
+        KILL_UNDER_MOVER,
+        /** The store does not answer for a while. */
+        STORE_DOWN,
+        /** The upload of the next backup crawls. After all faults have ended, it still does until the cluster is repaired. */
+        STORE_SLOW
     }
 
     @Override

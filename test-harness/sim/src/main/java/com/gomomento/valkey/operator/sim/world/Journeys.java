@@ -1,8 +1,13 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
+import com.gomomento.valkey.operator.sim.store.Bucket;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,7 +34,34 @@ public final class Journeys {
         all.put("lost shard", journey(ATOMIC, 3, 0, List.of(at(Happening.Kind.KILL_SHARD, 1))));
         all.put("standalone roll", standalone(ATOMIC, 0, Happening.Kind.WISH_TEMPLATE));
         all.put("standalone failover", standalone(KEY_BY_KEY, 2, Happening.Kind.KILL_MAJORITY));
+        all.put("restore", withData(BackupScenarios.fromBackup(CACHE), List.of()));
+        all.put("import", withData(BackupScenarios.importing(false), List.of()));
+        all.put(
+                "refill",
+                withData(
+                        Optional.empty(),
+                        List.of(
+                                new Happening(STANDS_MILLIS / 4, Happening.Kind.WISH_BACKUP, 1),
+                                new Happening(2 * STANDS_MILLIS, Happening.Kind.KILL_SHARD, 1))));
         return all;
+    }
+
+    /** The cluster keeps one backup, and refills lost slots from it. */
+    private static Scenario withData(Optional<Bootstrap> bootstrap, List<Happening> happenings) {
+        BackupSpec backup = new BackupSpec(
+                Bucket.STORE,
+                Optional.empty(),
+                new BackupSpec.Retention(Optional.of(1), Optional.empty()),
+                BackupSpec.OnShardLoss.RESTORE,
+                Optional.empty());
+        return new Scenario(
+                1,
+                1,
+                3,
+                List.of(new Scenario.ClusterPlan(
+                        CACHE, ATOMIC, 2, 0, Reach.DEFAULT, new DataSpec(Optional.of(backup), bootstrap, 0))),
+                happenings,
+                happenings.isEmpty() ? STANDS_MILLIS : 2 * STANDS_MILLIS + 1);
     }
 
     private static Scenario standalone(String version, int replicas, Happening.Kind kind) {

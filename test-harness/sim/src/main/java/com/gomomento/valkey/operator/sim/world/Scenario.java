@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,8 +42,15 @@ public record Scenario(
      * @param shards {@code spec.shards}
      * @param replicas {@code spec.replicasPerShard}
      * @param reach its mode, and its Services
+     * @param data its backups, and its first data
      */
-    public record ClusterPlan(ClusterKey key, String version, int shards, int replicas, Reach reach) {
+    public record ClusterPlan(ClusterKey key, String version, int shards, int replicas, Reach reach, DataSpec data) {
+
+        /** Creates the plan of a cluster that begins empty, and has no backups. */
+        public ClusterPlan(ClusterKey key, String version, int shards, int replicas, Reach reach) {
+            this(key, version, shards, replicas, reach, DataSpec.NONE);
+        }
+
         /** Creates the plan of a sharded cluster that only pods reach. */
         public ClusterPlan(ClusterKey key, String version, int shards, int replicas) {
             this(key, version, shards, replicas, Reach.DEFAULT);

@@ -33,6 +33,16 @@ public final class Scenarios {
     static final List<Kind> OF_MEMORY =
             List.of(Kind.NO_MEMORY, Kind.RESIZES_LATE, Kind.RESIZES_REFUSED, Kind.WISH_MEMORY);
 
+    /** Kinds that matter only to clusters with backups. */
+    static final List<Kind> OF_BACKUPS = List.of(
+            Kind.WISH_BACKUP,
+            Kind.WISH_RETENTION,
+            Kind.END_MOVER,
+            Kind.ZOMBIE_MOVER,
+            Kind.KILL_UNDER_MOVER,
+            Kind.STORE_DOWN,
+            Kind.STORE_SLOW);
+
     /** Whether {@link #draw} fills servers, too. */
     private static final boolean WITH_FULL_SERVERS = Boolean.getBoolean("full-servers");
 
@@ -76,6 +86,11 @@ public final class Scenarios {
                         Math.min(3, plan.shards()),
                         plan.replicas(),
                         Users.toggled(Reach.DEFAULT)));
+    }
+
+    /** Returns a scenario with the faults of a seed, and with clusters that take backups, lose shards, and may begin with data. */
+    public static Scenario drawBackups(long seed) {
+        return BackupScenarios.from(drawEmpty(seed));
     }
 
     private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.ClusterPlan> how) {
@@ -145,6 +160,7 @@ public final class Scenarios {
         for (Kind kind : Kind.values()) {
             if (!ADDED.contains(kind)
                     && !OF_MEMORY.contains(kind)
+                    && !OF_BACKUPS.contains(kind)
                     && kind != Kind.WISH_OUTSIDE
                     && swarm.chance(ALLOWED_PER_MILLE)) {
                 allowed.add(kind);

@@ -28,7 +28,9 @@ public final class Sometimes {
     public static SortedSet<String> required() {
         SortedSet<String> required = new TreeSet<>();
         for (Happening.Kind kind : Happening.Kind.values()) {
-            if (!Scenarios.OF_MEMORY.contains(kind) && kind != Happening.Kind.WISH_OUTSIDE) {
+            if (!Scenarios.OF_MEMORY.contains(kind)
+                    && !Scenarios.OF_BACKUPS.contains(kind)
+                    && kind != Happening.Kind.WISH_OUTSIDE) {
                 required.add(struck(kind));
             }
         }

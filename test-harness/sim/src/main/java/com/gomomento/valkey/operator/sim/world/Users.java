@@ -214,7 +214,9 @@ final class Users {
         world.trace().tell("user", "wishes for " + cluster.key().name() + ": " + what);
         world.api().change(cluster.key(), cluster.uid(), content -> {
             Content.Cluster now = (Content.Cluster) content;
-            return now.withSpec(how.apply(now.spec()).with(now.spec().reach()));
+            return now.withSpec(how.apply(now.spec())
+                    .with(now.spec().reach())
+                    .with(now.spec().data()));
         });
     }
 

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Containers;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
@@ -56,6 +57,7 @@ final class World {
     private final Map<String, Long> counters = new TreeMap<>();
     private final OperatorActivity activity;
     private final Kernel kernel = new Kernel(this);
+    private final Optional<Backups> backups;
     private boolean calm;
 
     World(Scenario scenario, boolean keepTrace) {
@@ -80,6 +82,9 @@ final class World {
         api.listen(new UserFaults(this)::heard);
         api.listen(this::balance);
         network.onExit(this::exit);
+        this.backups = scenario.clusters().stream().allMatch(plan -> plan.data().equals(DataSpec.NONE))
+                ? Optional.empty()
+                : Optional.of(new Backups(this, dice.split()));
         this.activity = new OperatorActivity(this);
         for (int i = 1; i <= scenario.operators(); i++) {
             addOperator(scenario.operators() == 1 ? "operator" : "operator-" + i);
@@ -93,6 +98,7 @@ final class World {
         return (declaration, resolution, observation, published, ledger, now) -> {
             Plan plan = planning.plan(declaration, resolution, observation, published, ledger, now);
             Sometimes.count(plan, this);
+            invariants.planned(plan.status(), now);
             if (plan.status().state() == ClusterState.ACTIVE && !plan.status().equals(published.orElse(null))) {
                 invariants.foundActive(declaration.uid());
             }
@@ -147,6 +153,10 @@ final class World {
         return operators;
     }
 
+    Optional<Backups> backups() {
+        return backups;
+    }
+
     List<Clients> clients() {
         return clients;
     }
@@ -173,6 +183,7 @@ final class World {
                     new Content.Image(new Catalog.Image("docker.io/valkey/valkey:" + version, version)));
             api.create(ObjectKey.catalog(Kind.CONFIG, config(version)), configOf(version, firstInputs()));
         }
+        backups.ifPresent(present -> present.users().begin());
         scenario.clusters().forEach(this::ask);
         operators.forEach(OperatorHost::start);
         clients.forEach(Clients::start);
@@ -219,7 +230,9 @@ final class World {
                                 plan.replicas(),
                                 new TreeMap<>(),
                                 false,
-                                plan.reach()),
+                                plan.reach(),
+                                backups.map(present -> present.users().dataFor(plan))
+                                        .orElse(DataSpec.NONE)),
                         1,
                         Optional.empty(),
                         Optional.empty()));

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.OtherPlanner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.backup.FillRule;
 import com.gomomento.valkey.operator.core.plan.clients.AnnounceRule;
 import com.gomomento.valkey.operator.core.plan.clients.PrimaryRouteRule;
 import com.gomomento.valkey.operator.core.plan.clients.StandaloneServicesRule;
@@ -56,6 +57,7 @@ public record HistoricalBug(
         bugs.addAll(ofChanges());
         bugs.addAll(ofTheLoop());
         bugs.addAll(ofClients());
+        bugs.addAll(ofBackups());
         return bugs;
     }
 
@@ -167,6 +169,18 @@ public record HistoricalBug(
                         guarded(with(Map.of(AnnounceRule.class, new PortBeforeNames()))),
                         Scenarios::drawExternal,
                         1));
+    }
+
+    private static List<HistoricalBug> ofBackups() {
+        return List.of(
+                bug("RestoreWhenUp", "S26", guarded(new RestoreWhenUp()), Histories.journey("restore"), 1),
+                bug(
+                        "DoneWhenTheMoverIs",
+                        "S27",
+                        guarded(with(Map.of(FillRule.class, new DoneWhenTheMoverIs()))),
+                        Histories.deathDuringRestore(),
+                        1),
+                bug("RotateAfterALoss", "S28", guarded(new RotateAfterALoss()), Histories.journey("refill"), 1));
     }
 
     private static List<HistoricalBug> ofTheLoop() {

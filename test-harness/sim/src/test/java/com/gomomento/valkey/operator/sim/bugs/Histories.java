@@ -76,4 +76,10 @@ final class Histories {
                         new Happening(STANDS_MILLIS + 500, Happening.Kind.WISH_SHARDS, seed)),
                 STANDS_MILLIS + 1_000);
     }
+
+    /** A primary without replicas ends while a restore writes to it, or just when that is done. */
+    static LongFunction<Scenario> deathDuringRestore() {
+        return seed ->
+                journey("restore").apply(seed).with(List.of(new Happening(0, Happening.Kind.KILL_UNDER_MOVER, seed)));
+    }
 }

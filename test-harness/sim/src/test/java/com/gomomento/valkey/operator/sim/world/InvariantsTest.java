@@ -98,7 +98,10 @@ class InvariantsTest {
                         .results()
                         .map(row -> row.group(1))
                         .filter(name -> !name.equals("S15 Crash")))
-                .containsExactlyInAnyOrderElementsOf(world.invariants().looks().keySet());
+                .containsExactlyInAnyOrderElementsOf(new World(Scenarios.drawBackups(1), false)
+                        .invariants()
+                        .looks()
+                        .keySet());
     }
 
     @Test

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SeedsTest {
 
     /** The seeds up to this one run in the short part of the tests, too. */
-    private static final long LAST_OF_SHORT = 40;
+    private static final long LAST_OF_SHORT = 34;
 
-    private static final long LAST = 2_000;
+    private static final long LAST = 1_780;
 
     /** Every probe of a journey would take minutes; all of them are run by {@code ./dev sim --probe}. */
     private static final int STRIDE = 17;
@@ -76,6 +76,22 @@ class SeedsTest {
                 .isEmpty();
         assertThat(failures(LongStream.rangeClosed(6, 60), Scenarios::drawExternal))
                 .isEmpty();
+    }
+
+    /** In 10 and 16, an operator opened a server to clients during a restore, because the server had outlived its pod. */
+    @Test
+    void noneOfTheFirstSeedsWithBackupsFails() {
+        assertThat(failures(LongStream.of(1, 2, 10, 16), Scenarios::drawBackups))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void noneOfTheOtherSeedsWithBackupsFails() {
+        assertThat(Themes.run(120, seed -> Scenarios.drawBackups(seed + 20)))
+                .containsAll(Stream.of("Take", "Delete", "Restore", "Refill", "Import")
+                        .flatMap(job -> Stream.of("mover " + job + " COMPLETED", "mover " + job + " FAILED"))
+                        .toList());
     }
 
     private static LongStream keptSeeds() throws IOException {

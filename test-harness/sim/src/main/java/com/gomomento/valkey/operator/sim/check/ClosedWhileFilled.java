@@ -1,0 +1,70 @@
+package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import com.gomomento.valkey.operator.sim.store.ImportSource;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * S26: no client is served from slots whose restore, import or refill is unfinished, and no mover writes to a server that clients can use.
+ *
+ * <p>A new cluster counts as unfinished from its creation, whatever its status says.
+ */
+public final class ClosedWhileFilled extends Invariant {
+
+    private final Set<String> filled = new TreeSet<>();
+
+    /** Checks the world that {@code truth} shows. */
+    public ClosedWhileFilled(Truth truth) {
+        super("S26 Closed while filled", truth);
+    }
+
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (after.key().kind() == Kind.CLUSTER
+                && after.cluster()
+                        .status()
+                        .flatMap(status -> status.details().fill())
+                        .filter(fill -> !fill.isUnfinished())
+                        .isPresent()) {
+            filled.add(after.uid());
+        }
+    }
+
+    @Override
+    public void served(Roster.Instance instance, int slot) {
+        truth().cluster(instance.clusterUid()).map(Stored::cluster).ifPresent(cluster -> {
+            check(
+                    cluster.spec().data().bootstrap().isEmpty() || filled.contains(instance.clusterUid()),
+                    () -> instance + " serves a client before the first data of its cluster has arrived");
+            check(
+                    cluster.status()
+                                    .flatMap(ClusterStatus::unfinishedFill)
+                                    .flatMap(Fill::lost)
+                                    .filter(lost -> lost.slots().contains(slot))
+                                    .isEmpty()
+                            || isSurvivor(instance, slot),
+                    () -> instance + " serves a client from slot " + slot + ", which is still to be refilled");
+        });
+    }
+
+    /** True for a server that was given up while it was cut off, and that has its own data. Nobody could close it. */
+    private boolean isSurvivor(Roster.Instance instance, int slot) {
+        return !truth().podStays(instance)
+                && instance.server().keys().containsKey((long) slot << 32 | ImportSource.LASTING_KEY);
+    }
+
+    @Override
+    public void filling(Roster.Instance instance, boolean flush) {
+        check(
+                !instance.server().acl().servesClients(),
+                () -> "a mover writes to " + instance + ", which clients can use");
+        check(
+                !flush || !filled.contains(instance.clusterUid()),
+                () -> "a mover empties " + instance + " after its cluster was filled");
+    }
+}

@@ -1,0 +1,176 @@
+package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import com.gomomento.valkey.operator.sim.store.Bucket;
+import com.gomomento.valkey.operator.sim.store.ImportSource;
+import com.gomomento.valkey.operator.sim.store.Sources;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * S27: when a restore or an import turns Completed, the primaries have every key of its source. A process that ends after the operator's
+ * last look counts as if it lived.
+ *
+ * <p>The operator may also fail to begin a refill. So a key that the newest good backup has must be there at the end, unless the user has
+ * accepted empty slots since, or has deleted a backup.
+ */
+public final class FilledCompletely extends Invariant {
+
+    /** So long may an operator act on a spec that the user has changed. */
+    private static final long UNHEARD_MILLIS = 35_000;
+
+    private record Ended(String clusterUid, Instant at, Map<Long, Long> keys) {}
+
+    private final Sources sources;
+    private final List<Ended> ended = new ArrayList<>();
+    private final Map<ClusterStatus, Instant> lookedAt = new HashMap<>();
+    private final Map<String, Set<Long>> insured = new TreeMap<>();
+    private final Map<String, Long> waivedMillis = new TreeMap<>();
+
+    /** Checks the world that {@code truth} and {@code sources} show. */
+    public FilledCompletely(Truth truth, Sources sources) {
+        super("S27 Filled completely", truth);
+        this.sources = sources;
+        truth.api().listen(change -> {
+            if (change.deleted()
+                    && change.object().key().kind() == Kind.BACKUP
+                    && change.object().backup().isGood()) {
+                waive(change.object().backup().status().origin().orElseThrow().clusterUid());
+            }
+        });
+    }
+
+    private void waive(String clusterUid) {
+        insured.remove(clusterUid);
+        waivedMillis.put(clusterUid, truth().timeline().nowMillis());
+    }
+
+    private boolean isWaived(String clusterUid) {
+        return truth().timeline().nowMillis() - waivedMillis.getOrDefault(clusterUid, Long.MIN_VALUE / 2)
+                <= UNHEARD_MILLIS;
+    }
+
+    @Override
+    public void ending(Roster.Instance instance) {
+        ended.add(new Ended(
+                instance.clusterUid(),
+                truth().timeline().now(),
+                new TreeMap<>(instance.server().keys())));
+    }
+
+    @Override
+    public void planned(ClusterStatus status, Instant since) {
+        if (status.details().fill().filter(fill -> !fill.isUnfinished()).isPresent()) {
+            lookedAt.putIfAbsent(status, since);
+        }
+    }
+
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (after.key().kind() != Kind.CLUSTER
+                || before.cluster()
+                        .status()
+                        .flatMap(ClusterStatus::unfinishedFill)
+                        .isEmpty()) {
+            return;
+        }
+        ClusterStatus status = after.cluster().status().orElseThrow();
+        status.details()
+                .fill()
+                .filter(fill -> !fill.isUnfinished())
+                .ifPresent(fill -> checkKeys(
+                        after,
+                        fill,
+                        lookedAt.getOrDefault(status, truth().timeline().now())));
+    }
+
+    private void checkKeys(Stored cluster, Fill fill, Instant since) {
+        if (fill.lost().isPresent() && (cluster.cluster().spec().data().acceptsEmpty() || isWaived(cluster.uid()))) {
+            return;
+        }
+        SlotSet slots = fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL);
+        Map<Long, Long> source = fill.user() == MoverUser.IMPORT
+                ? sources.importedBy(cluster.uid()).keys()
+                : fill.backup()
+                        .flatMap(sources.bucket()::lastManifest)
+                        .map(Bucket.Manifest::keys)
+                        .orElseGet(TreeMap::new);
+        check(
+                fill.lost().isPresent() || !source.isEmpty() || fill.backup().isPresent(),
+                cluster.key() + " was restored from no backup");
+        source.forEach((name, version) -> {
+            int slot = (int) (name >>> 32);
+            // A second attempt keeps the keys of the first, which may be from an older backup.
+            long least = fill.lost().isPresent() ? 1 : version;
+            check(
+                    !slots.contains(slot)
+                            || atOwner(cluster.uid(), name) >= least
+                            || ended.stream()
+                                    .anyMatch(process -> process.clusterUid().equals(cluster.uid())
+                                            && !process.at().isBefore(since)
+                                            && process.keys().getOrDefault(name, 0L) >= least),
+                    () -> "the " + fill.user().purpose() + " of " + cluster.key() + " is Completed, but a key of slot "
+                            + slot + " is missing or outdated");
+        });
+    }
+
+    private long atOwner(String clusterUid, long name) {
+        return truth().roster().existing(clusterUid).stream()
+                .filter(process -> process.server().ownSlots().contains((int) (name >>> 32)))
+                .mapToLong(process -> process.server().keys().getOrDefault(name, 0L))
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public void moment() {
+        for (Stored cluster : truth().clusters()) {
+            if (cluster.cluster().spec().data().acceptsEmpty()) {
+                waive(cluster.uid());
+            } else if (!isWaived(cluster.uid())
+                    && cluster.cluster().status().filter(HonestStatus::active).isPresent()) {
+                insure(cluster.uid());
+            }
+        }
+    }
+
+    private void insure(String clusterUid) {
+        Set<Long> keys = insured.computeIfAbsent(clusterUid, _ -> new TreeSet<>());
+        truth().api().list(Kind.BACKUP).stream()
+                .map(Stored::backup)
+                .filter(backup -> backup.isGood() && backup.isOf(clusterUid))
+                .max(Backup.BY_AGE)
+                .flatMap(backup -> sources.bucket().manifest(backup.name()))
+                .stream()
+                .flatMap(manifest -> manifest.keys().keySet().stream())
+                .filter(name -> name.intValue() == ImportSource.LASTING_KEY
+                        && !keys.contains(name)
+                        && atOwner(clusterUid, name) > 0)
+                .forEach(keys::add);
+    }
+
+    /** Checks at the end that no key is gone which a backup could have brought back. */
+    public void atTheEnd() {
+        for (Stored cluster : truth().clusters()) {
+            for (long name : insured.getOrDefault(cluster.uid(), Set.of())) {
+                check(
+                        atOwner(cluster.uid(), name) > 0,
+                        () -> cluster.key() + " lacks a key of slot " + (name >>> 32)
+                                + ", though a backup had it and onShardLoss was not Empty");
+            }
+        }
+    }
+}

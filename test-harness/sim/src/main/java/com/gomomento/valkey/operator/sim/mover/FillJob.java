@@ -1,0 +1,189 @@
+package com.gomomento.valkey.operator.sim.mover;
+
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.sim.store.ImportSource;
+import com.gomomento.valkey.operator.sim.store.Sources;
+import com.gomomento.valkey.operator.sim.valkey.Reply;
+import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/** Restores a backup, refills some slots from one, or imports a running server. It has one connection to each primary. */
+final class FillJob implements Job {
+
+    private static final int KEYS_AT_ONCE = 4;
+    private static final Duration FOR_REPLICAS = Duration.ofSeconds(10);
+
+    private record Part(MoverTask.Shard shard, Connection primary, SlotSet slots) {}
+
+    private final MoverProcess mover;
+    private final MoverTask.Job job;
+    private final Sources sources;
+    private final SlotSet refill;
+    private final List<Part> parts = new ArrayList<>();
+    private final SortedMap<Long, Long> unsent = new TreeMap<>();
+    private final Map<Long, Long> sent = new TreeMap<>();
+    private Optional<Instant> waitsSince = Optional.empty();
+
+    FillJob(MoverProcess mover, MoverTask.Job job, Sources sources) {
+        this.mover = mover;
+        this.job = job;
+        this.sources = sources;
+        this.refill = job instanceof MoverTask.Restore restore ? restore.slots() : SlotSet.EMPTY;
+    }
+
+    @Override
+    public List<BooleanSupplier> steps() {
+        return job instanceof MoverTask.Restore restore
+                ? List.of(() -> read(restore), this::open, this::flush, this::copy, this::finish)
+                : List.of(this::open, this::flush, this::catchUp, this::follow, this::cutOver, this::finish);
+    }
+
+    private SlotSet wanted() {
+        return refill.isEmpty() ? SlotSet.ALL : refill;
+    }
+
+    private boolean read(MoverTask.Restore restore) {
+        mover.reachStore();
+        restore.name()
+                .flatMap(sources.bucket()::manifest)
+                .filter(manifest -> restore.id().map(manifest.id()::equals).orElse(true))
+                .orElseThrow(() -> Failure.refusal("the store has no such backup"))
+                .keys()
+                .forEach((name, version) -> {
+                    if (wanted().contains((int) (name >>> 32))) {
+                        unsent.put(name, version);
+                    }
+                });
+        return true;
+    }
+
+    private boolean open() {
+        for (MoverTask.Shard shard : mover.shards()) {
+            Connection primary = mover.logIn(shard.primary());
+            parts.add(new Part(shard, primary, primary.slots().and(wanted())));
+        }
+        List<SlotSet> slots = parts.stream().map(Part::slots).toList();
+        if (!SlotSet.union(slots).equals(wanted())
+                || slots.stream().mapToInt(SlotSet::size).sum() != wanted().size()) {
+            throw new Failure("some slots are on none of the expected primaries, or on two");
+        }
+        mover.say(MoverReport.Stage.COPYING, "");
+        return true;
+    }
+
+    /** Returns false while a primary is frozen. */
+    private boolean verify() {
+        if (!parts.stream().allMatch(part -> part.primary().answers())) {
+            return false;
+        }
+        for (Part part : parts) {
+            if (!part.primary().slots().containsAll(part.slots())) {
+                throw new Failure(
+                        "slots have left pod " + part.shard().primary().name());
+            }
+        }
+        return true;
+    }
+
+    private boolean flush() {
+        if (!verify()) {
+            return false;
+        }
+        if (refill.isEmpty()) {
+            for (Part part : parts) {
+                mover.writes(part.primary().server(), true);
+                part.primary().server().flushAll();
+            }
+        }
+        return true;
+    }
+
+    private boolean copy() {
+        mover.reachStore();
+        return send(KEYS_AT_ONCE);
+    }
+
+    private boolean send(int most) {
+        if (!verify()) {
+            return false;
+        }
+        for (long name : unsent.keySet().stream().limit(most).toList()) {
+            int slot = (int) (name >>> 32);
+            Server server = parts.stream()
+                    .filter(part -> part.slots().contains(slot))
+                    .findFirst()
+                    .orElseThrow()
+                    .primary()
+                    .server();
+            long version = unsent.getOrDefault(name, 0L);
+            if (refill.isEmpty() || !server.keys().containsKey(name)) {
+                mover.writes(server, false);
+                Reply reply = server.write(slot, (int) name, version);
+                if (reply.kind() == Reply.Kind.PAUSED) {
+                    return false;
+                }
+                if (reply.kind() != Reply.Kind.OK) {
+                    throw new Failure("a primary answered the mover with: " + reply.text());
+                }
+            }
+            unsent.remove(name);
+            sent.put(name, version);
+        }
+        return unsent.isEmpty();
+    }
+
+    private boolean catchUp() {
+        ImportSource source = sources.importedBy(mover.clusterUid());
+        source.takeWrite();
+        unsent.putAll(source.keys());
+        unsent.entrySet().removeAll(sent.entrySet());
+        return send(KEYS_AT_ONCE);
+    }
+
+    private boolean follow() {
+        mover.say(MoverReport.Stage.FOLLOWING, "");
+        return catchUp() && mover.isToCutOver();
+    }
+
+    private boolean cutOver() {
+        mover.say(MoverReport.Stage.CUTTING_OVER, "");
+        sources.importedBy(mover.clusterUid()).pause();
+        return catchUp();
+    }
+
+    /** {@code WAIT} counts any replica, not only those of the task. */
+    private boolean finish() {
+        if (!verify()) {
+            return false;
+        }
+        if (parts.stream()
+                .allMatch(part -> mover.replicasInSync(part.primary().server())
+                        >= part.shard().replicas().size())) {
+            return true;
+        }
+        waitsSince = waitsSince.or(() -> Optional.of(mover.now()));
+        if (waitsSince.orElseThrow().plus(FOR_REPLICAS).isBefore(mover.now())) {
+            throw new Failure("a replica is not connected");
+        }
+        return false;
+    }
+
+    @Override
+    public MoverReport completed() {
+        return new MoverReport(
+                MoverReport.Stage.COMPLETED,
+                "",
+                new MoverReport.Progress(sent.size(), 0, 0, 0, 0, Optional.empty()),
+                false);
+    }
+}

@@ -1,0 +1,17 @@
+package com.gomomento.valkey.operator.sim.mover;
+
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.sim.valkey.Server;
+
+/** Hears of what movers do. */
+public interface MoverListener {
+
+    /** A mover's process has started. */
+    void started(MoverProcess mover);
+
+    /** A mover has something new to report, whether its kubelet passes that on or not. */
+    void said(MoverProcess mover, MoverReport report);
+
+    /** A mover is about to write a key to a server or, if {@code flush} is true, to delete all its keys. */
+    void writes(MoverProcess mover, Server server, boolean flush);
+}

@@ -13,6 +13,9 @@ import java.util.TreeSet;
  * S26: no client is served from slots whose restore, import or refill is unfinished, and no mover writes to a server that clients can use.
  *
  * <p>A new cluster counts as unfinished from its creation, whatever its status says.
+ *
+ * <p>Exception: somebody has taken the operator's rights on a server. Only {@code ACL LOAD} brings them back, and that opens the server
+ * until the next step.
  */
 public final class ClosedWhileFilled extends Invariant {
 
@@ -37,6 +40,9 @@ public final class ClosedWhileFilled extends Invariant {
 
     @Override
     public void served(Roster.Instance instance, int slot) {
+        if (instance.server().acl().isReloaded()) {
+            return;
+        }
         truth().cluster(instance.clusterUid()).map(Stored::cluster).ifPresent(cluster -> {
             check(
                     cluster.spec().data().bootstrap().isEmpty() || filled.contains(instance.clusterUid()),

@@ -22,6 +22,7 @@ public final class Acl {
     private final SortedMap<String, Set<String>> connected = new TreeMap<>();
     private Optional<SecretText> replication = Optional.empty();
     private String file = "";
+    private boolean reloaded;
 
     Acl() {}
 
@@ -63,6 +64,7 @@ public final class Acl {
         if (!readable(file)) {
             return false;
         }
+        reloaded = !accounts.isEmpty();
         accounts.clear();
         Account.parseAll(file).forEach(this::set);
         connected.keySet().retainAll(accounts.keySet());
@@ -74,6 +76,7 @@ public final class Acl {
         if (!list().changeable()) {
             return false;
         }
+        reloaded = false;
         changes.disconnect().forEach(name -> connected.remove(name));
         changes.set().forEach(this::set);
         changes.delete().forEach(name -> accounts.remove(name));
@@ -103,6 +106,11 @@ public final class Acl {
                         .filter(login -> !login.equals("on") && !login.equals("off"))
                         .forEach(login -> logins.add(account.name() + " " + login)));
         return logins;
+    }
+
+    /** True from an {@code ACL LOAD} on the running server until an operator next changes its users. */
+    public boolean isReloaded() {
+        return reloaded;
     }
 
     /** True if this user can log in with this password now. */

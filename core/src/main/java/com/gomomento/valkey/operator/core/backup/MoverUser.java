@@ -15,7 +15,7 @@ public enum MoverUser {
     /** Repeats the writes of another server. */
     IMPORT(
             "import",
-            "resetkeys resetchannels ~* -@all +@write +@read +@transaction +select +wait +info +ping +cluster|nodes +command"
+            "resetkeys resetchannels ~* -@all +@write +dump +pexpiretime +scan +pfcount +select +wait +info +ping +cluster|nodes +command"
                     + " +config|get +config|set +module|list +client");
 
     private final String purpose;

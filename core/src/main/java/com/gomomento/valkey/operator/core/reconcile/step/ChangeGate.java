@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -49,6 +50,7 @@ public final class ChangeGate {
                 view.rotation(),
                 view.aclFile(),
                 view.certificates(),
+                cluster.published().flatMap(status -> status.details().backup()).flatMap(BackupSummary::lastLoss),
                 cluster.published()
                         .flatMap(ClusterStatus::unfinishedFill)
                         .map(fill -> List.of(fill.user(), fill.lost(), fill.attempt())));

@@ -109,6 +109,24 @@ class FillTest {
         assertThat(world.step().status()).isEqualTo(written);
     }
 
+    /** Each attempt makes the source fork, and pauses its writes. */
+    @Test
+    void aCutOverThatKeepsFailingIsTriedLessAndLessOften() {
+        BackupScene world = running();
+        Optional<String> none = Optional.empty();
+        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.Import(
+                new Bootstrap.Source("redis:6379", false, none, none, none, none, none, 60), true)));
+        for (int i = 0; i < 3; i++) {
+            world.steps(15);
+            world.report(MoverReport.Stage.CUTTING_OVER, "");
+            world.step();
+            world.report(MoverReport.Stage.FAILED, "the cluster is not exact");
+            world.step();
+        }
+
+        assertThat(world.fill().attempt().failures()).isEqualTo(3);
+    }
+
     private static BackupScene restoring() {
         BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
         world.details =

@@ -101,9 +101,7 @@ final class FillAttempts {
         return switch (report.stage()) {
             case STARTING, CHECKING, COPYING -> counted.in(Fill.State.RUNNING, progress);
             case FOLLOWING, CUTTING_OVER ->
-                counted.in(Fill.State.FOLLOWING, progress)
-                        .with(new Fill.Attempt(
-                                fill.attempt().number(), fill.attempt().inputs(), 0, Optional.empty()));
+                counted.in(Fill.State.FOLLOWING, progress).with(recovered(fill.attempt()));
             case FAILED -> failed(counted, report.message());
             // The result counts only while all primaries answer, and so are known to be the same.
             case COMPLETED -> layout.isEmpty() ? fill : counted.in(Fill.State.COMPLETED, report.message());
@@ -113,6 +111,13 @@ final class FillAttempts {
                                         fill.attempt().number(), refusedInputs(now), 0, Optional.empty())))
                         .orElse(fill);
         };
+    }
+
+    /** An import that follows has overcome its failures, unless it is the cut-over that fails. Each try of that pauses the source. */
+    private Fill.Attempt recovered(Fill.Attempt attempt) {
+        return Movers.isToCutOver(situation)
+                ? attempt
+                : new Fill.Attempt(attempt.number(), attempt.inputs(), 0, Optional.empty());
     }
 
     private Fill failed(Fill fill, String why) {

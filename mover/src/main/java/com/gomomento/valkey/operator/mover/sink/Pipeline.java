@@ -252,9 +252,6 @@ final class Pipeline implements AutoCloseable {
                 throw sent.rejectedBy(primary, line);
             }
             takenKeys.incrementAndGet();
-        } else if (reply instanceof Reply.Array(List<Reply> replies)) {
-            // EXEC succeeds even if its commands fail.
-            replies.forEach(inner -> judge(sent, inner));
         }
     }
 

@@ -128,8 +128,7 @@ public final class Target implements AutoCloseable {
     }
 
     /**
-     * Admits a key and sends it, even if its TTL has passed. The reader may go on afterwards. It must not be called inside
-     * {@code MULTI}, because it sometimes waits for the replicas.
+     * Admits a key and sends it, even if its TTL has passed. The reader may go on afterwards. It sometimes waits for the replicas.
      *
      * @param replace false leaves an existing key as it is, and counts it in {@link #takenKeys}
      */
@@ -211,7 +210,7 @@ public final class Target implements AutoCloseable {
 
     /**
      * Awaits all commands, and makes sure that each primary still has its role and its slots, and has evicted no more than it may. It also keeps idle
-     * connections open, so it should be called every few seconds, outside {@code MULTI}.
+     * connections open, so it should be called every few seconds.
      */
     public void verify() {
         await();

@@ -3,12 +3,17 @@ package com.gomomento.valkey.operator.harness.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ExternalAddress;
@@ -58,8 +63,19 @@ class CustomResourcesIT {
             16384,
             Optional.of("9.1.0"),
             "orders.shop.svc.cluster.local:6379",
-            StatusDetails.NONE.withExternal(Optional.of(
-                    new ExternalAddress("203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7"))));
+            StatusDetails.NONE
+                    .withExternal(Optional.of(new ExternalAddress(
+                            "203.0.113.7", "orders.example.com:32000", "*.example.com A 203.0.113.7")))
+                    .withBackup(Optional.of(new BackupSummary(
+                            Optional.of(NOW), Optional.of("nightly"), Optional.of(NOW), Optional.of(NOW))))
+                    .withFill(Optional.of(new Fill(
+                            MoverUser.RESTORE,
+                            Optional.of(new Fill.Lost(SlotSet.share(1, 2), List.of(new ShardId(1)))),
+                            Fill.State.RUNNING,
+                            "restoring",
+                            Optional.of("nightly"),
+                            new Fill.Attempt(2, "abc", 1, Optional.of(NOW)),
+                            new MoverReport.Progress(1, 2, 1L << 40, 4, 5, Optional.of(NOW))))));
 
     private static CustomResourceApi api;
 
@@ -83,6 +99,8 @@ class CustomResourcesIT {
 
             assertThat(ResourceDecoder.clusterStatus(CustomResourceApi.customObject(stored)))
                     .contains(STATUS);
+            // A null removes the field, and a cluster has a restore or an import.
+            assertThat(status.remove("import")).isNull();
             assertThat(json(stored).path("status"))
                     .isEqualTo(Serialization.unmarshal(Serialization.asJson(status), JsonNode.class));
         });

@@ -204,7 +204,7 @@ class RestoreFaultsIT {
             sink.await();
             assertThat(sink.confirmed()).isEqualTo(20);
 
-            List.of("MULTI", "LPUSH early 1", "EXEC").forEach(command -> sink.send(0, 0, words(command)));
+            sink.send(0, 0, words("LPUSH early 1"));
             sink.mark(30);
             assertThatThrownBy(sink::await).isInstanceOf(CommandRefused.class).hasMessageContaining("WRONGTYPE");
             assertThat(sink.confirmed()).isEqualTo(20);

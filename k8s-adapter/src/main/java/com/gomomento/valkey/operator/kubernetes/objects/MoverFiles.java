@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
-import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +102,7 @@ final class MoverFiles {
                                         .orElse(Map.of("name", name))),
                         () -> json.put("files", restore.files()));
         if (!restore.slots().isEmpty()) {
-            json.put("slots", BackupEncoder.slots(restore.slots()));
+            json.put("slots", restore.slots().toString());
         }
     }
 

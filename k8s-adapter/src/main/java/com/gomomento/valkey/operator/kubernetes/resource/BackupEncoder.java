@@ -8,8 +8,6 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.model.SlotRange;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Instant;
@@ -18,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Writes ValkeyBackups, and what the status of a ValkeyCluster says of backups, restores and imports. As in {@link ResourceEncoder}, a null removes a field. */
 public final class BackupEncoder {
@@ -62,11 +59,6 @@ public final class BackupEncoder {
         return json;
     }
 
-    /** Returns slots as {@code 0-99,200}. */
-    public static String slots(SlotSet slots) {
-        return slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(","));
-    }
-
     /** Adds {@code backup}, {@code restore} and {@code import} to the status of a ValkeyCluster. */
     static void addTo(Map<String, Object> status, StatusDetails details) {
         put(status, "backup", details.backup().map(BackupEncoder::summary));
@@ -105,7 +97,7 @@ public final class BackupEncoder {
         put(json, "message", text(fill.message()));
         put(json, "backup", fill.backup());
         put(json, "takenAt", counts.takenAt().map(Instant::toString));
-        put(json, "slots", fill.lost().map(lost -> slots(lost.slots())));
+        put(json, "slots", fill.lost().map(lost -> lost.slots().toString()));
         put(
                 json,
                 "shards",

@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.mover.backup;
 
+import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Crc64;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Checks an RDB file on its way by its beginning, its end and its own checksum. It needs to know no type of value. */
@@ -17,7 +17,7 @@ final class RdbCheck {
     private static final int TAIL = 9;
 
     private final String pod;
-    private final MessageDigest sha256;
+    private final MessageDigest sha256 = Manifest.newDigest();
     private final byte[] head = new byte[HEAD];
     private final byte[] tail = new byte[TAIL];
     private long crc;
@@ -25,11 +25,6 @@ final class RdbCheck {
 
     RdbCheck(String pod) {
         this.pod = pod;
-        try {
-            this.sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     void add(byte[] block, int count) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.mover.restore;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
@@ -15,7 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -103,7 +103,7 @@ final class Check {
     }
 
     private void read(Part part, FileCheck check, long largestValue) {
-        MessageDigest sha256 = sha256();
+        MessageDigest sha256 = Manifest.newDigest();
         try (InputStream file = store.read(part.path())) {
             RdbReader reader = RdbReader.withModuleValues(
                     part.sha256().isPresent() ? new DigestInputStream(file, sha256) : file, largestValue);
@@ -160,14 +160,6 @@ final class Check {
     private static void note(Set<String> names, String name) {
         if (names.size() < MOST_NAMES) {
             names.add(name);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

@@ -39,4 +39,9 @@ public final class FillDraft {
     public Optional<Fill> next() {
         return next;
     }
+
+    /** True if the status will say that the first data of a new cluster has not all arrived. */
+    public boolean isBootstrapping() {
+        return next.filter(Fill::isBootstrapping).isPresent();
+    }
 }

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
-import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -42,7 +41,8 @@ final class BackupHealth {
         }
         Optional<Backup> newest =
                 view.good(situation.declaration().uid()).stream().findFirst();
-        boolean loses = !(draft.givenUp().isEmpty() && draft.fill().lost().isEmpty()) && !isBootstrapping(draft);
+        boolean loses = !(draft.givenUp().isEmpty() && draft.fill().lost().isEmpty())
+                && !draft.fill().isBootstrapping();
         Optional<Instant> next = next(before.flatMap(BackupSummary::next), view, situation, draft);
         next.filter(situation.now()::isBefore).ifPresent(draft::wakeBy);
         return Optional.of(new BackupSummary(
@@ -54,17 +54,13 @@ final class BackupHealth {
                         : before.flatMap(BackupSummary::lastLoss)));
     }
 
-    private static boolean isBootstrapping(Draft draft) {
-        return draft.fill().next().filter(Fill::isBootstrapping).isPresent();
-    }
-
     /** A time that has passed stays until its backup exists, or until another backup waits or runs in its place. */
     private static Optional<Instant> next(Optional<Instant> before, BackupView view, Situation situation, Draft draft) {
         ClusterDeclaration cluster = situation.declaration();
         return cluster.details()
                 .backup()
                 .flatMap(BackupSpec::schedule)
-                .filter(_ -> situation.hasBeenActive() && !isBootstrapping(draft))
+                .filter(_ -> situation.hasBeenActive() && !draft.fill().isBootstrapping())
                 .flatMap(schedule -> before.filter(due ->
                                 !due.isAfter(situation.now()) && view.current().isEmpty())
                         .filter(due -> {

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
-import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -25,7 +24,7 @@ final class DataLoss {
 
     /** The annotation's value is the time of the newest loss, so an old acknowledgement in Git hides no new loss. */
     static Optional<String> of(Situation situation, Draft draft) {
-        if (draft.fill().next().filter(Fill::isBootstrapping).isPresent()) {
+        if (draft.fill().isBootstrapping()) {
             // No client has written yet, and the mover begins anew.
             return Optional.empty();
         }

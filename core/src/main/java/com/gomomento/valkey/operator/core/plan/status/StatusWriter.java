@@ -186,7 +186,7 @@ public final class StatusWriter {
         if (draft.reasons().isEmpty() && situation.formed()) {
             return ClusterState.ACTIVE;
         }
-        boolean neverActive = draft.fill().next().filter(Fill::isBootstrapping).isPresent()
+        boolean neverActive = draft.fill().isBootstrapping()
                 || situation
                         .cluster()
                         .published()

@@ -74,7 +74,6 @@ public final class LoadLoop {
     }
 
     private SortedMap<NodeName, Utilization> sample(KubernetesPort.Present cluster, Instant now) {
-
         SortedMap<NodeName, Target> targets = Targets.of(cluster, now);
         List<PodView> pods = cluster.view().pods().values().stream()
                 .filter(pod -> !pod.terminating())
@@ -96,7 +95,6 @@ public final class LoadLoop {
                         .filter(_ -> second.role() == Role.REPLICA)
                         .map(offset -> Math.max(0, offset - second.offset()));
                 ServerConfig.limits(pod)
-
                         // Without a limit, the measure is the one core that runs the commands.
                         .map(limits -> limits.cpuMillis() > 0 ? limits.cpuMillis() / 1000.0 : 1.0)
                         .flatMap(cpus -> Utilization.between(first, second, cpus))

@@ -190,7 +190,6 @@ public final class Lifelines implements AutoCloseable {
                 return awaitEnd(mine);
             } catch (IOException e) {
                 tried.countDown();
-
                 return false;
             }
         }
@@ -204,7 +203,6 @@ public final class Lifelines implements AutoCloseable {
                         return true;
                     }
                     left -= count;
-
                 } catch (SocketTimeoutException e) {
                     line.send(List.of(List.of("PING")));
                     left = LONGEST_ANSWER;

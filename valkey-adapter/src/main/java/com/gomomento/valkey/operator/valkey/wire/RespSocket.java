@@ -98,7 +98,6 @@ public final class RespSocket implements AutoCloseable {
     }
 
     private int readSome(byte[] bytes, int from, long end) throws IOException {
-
         InputStream answers = channel.getInputStream();
         long now = System.nanoTime();
         long rest = Math.max(end - now, sentAt + LEAST_PATIENCE.toNanos() - now);

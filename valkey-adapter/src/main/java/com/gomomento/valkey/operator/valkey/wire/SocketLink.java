@@ -30,15 +30,12 @@ public final class SocketLink implements Link {
 
     private final RespSocket socket;
     private final MeteredReplies replies;
-
     private final SecretText password;
 
     /** Takes over a socket that is connected. */
     SocketLink(RespSocket socket, SecretText password) throws IOException {
-
         this.socket = socket;
         this.replies = new MeteredReplies(socket.channel().getInputStream());
-
         this.password = password;
     }
 

@@ -78,7 +78,9 @@ class ModuleRollIT {
         assertThat(call(shop, Door.TESTER, "MODULE", "LIST")).contains("args 0 two words yes");
 
         list(scenario, image, item("hellotype"), item("moduleconfigs"), item("aclcheck"));
-        shop.awaitInvalid("would drop the module testrdb,vectorset", LIMIT);
+        assertThat(shop.awaitMessage("would drop the module testrdb,vectorset", LIMIT)
+                        .state())
+                .isEqualTo("Invalid");
         Pod primary = shop.member(0, true);
         scenario.faults().kill(primary);
         scenario.check(shop).replacedThough(primary, "Invalid", LIMIT);

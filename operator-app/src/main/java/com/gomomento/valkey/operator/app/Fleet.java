@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.app;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
+import com.gomomento.valkey.operator.core.reconcile.Rest;
 import com.gomomento.valkey.operator.core.reconcile.RestPace;
 import com.gomomento.valkey.operator.logging.Span;
 import com.gomomento.valkey.operator.logging.Spans;
@@ -49,7 +50,7 @@ final class Fleet implements AutoCloseable {
 
     /** See {@link ReconcileLoop#step}. */
     interface Step {
-        ReconcileLoop.Outcome step(ClusterKey key, Ledger ledger, InstantSource clock);
+        ReconcileLoop.Outcome step(ClusterKey key, Ledger ledger, InstantSource clock, Rest rest);
     }
 
     /**
@@ -126,6 +127,7 @@ final class Fleet implements AutoCloseable {
     private final class Runner {
         private final ClusterKey key;
         private final Mailbox mailbox = new Mailbox();
+        private final Rest rest = new Rest();
         private final Thread thread;
         private final CompletableFuture<Void> stepped = new CompletableFuture<>();
         private final Supplier<CompletableFuture<Void>> start = this::start;
@@ -184,6 +186,7 @@ final class Fleet implements AutoCloseable {
             long begin = System.nanoTime();
             Optional<String> change = mailbox.take(requeueAfter);
             if (change.isPresent()) {
+                rest.end();
                 long now = System.nanoTime();
                 Duration timer = Duration.ofNanos(Math.max(0, requeueAfter.toNanos() - (now - begin)));
                 Thread.sleep(pace.delay(key.namespace(), now, timer));
@@ -198,7 +201,7 @@ final class Fleet implements AutoCloseable {
         private ReconcileLoop.Outcome step(String reason) {
             return Spans.call(span(key, reason), () -> {
                 try {
-                    ReconcileLoop.Outcome outcome = loop.step(key, ledger, clock);
+                    ReconcileLoop.Outcome outcome = loop.step(key, ledger, clock, rest);
                     retry = FIRST_RETRY;
                     return outcome;
                 } catch (Throwable thrown) {

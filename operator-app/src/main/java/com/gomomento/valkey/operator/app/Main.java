@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +68,6 @@ public final class Main {
 
     /** In a rolling update of the Deployment, the old pod stops only after this one has started. */
     private static void awaitEarlierOperators(Fabric8KubernetesPort kubernetes) throws InterruptedException {
-
         while (true) {
             try {
                 List<String> pods = kubernetes.earlierOperators(ownNamespace(), ownPod());
@@ -93,11 +91,11 @@ public final class Main {
         MemoryWatch memory = new MemoryWatch(kubernetes::memoryUsed, MemoryWatch::heapUsed);
         metrics.ifPresent(kept -> kept.watch(memory));
         Journal journal = metrics.map(kept -> kept.counting(new SlfJournal())).orElseGet(SlfJournal::new);
-        Function<Planning, ReconcileLoop> loop =
-                planning -> new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning);
+        Planning planning = metrics.map(Metrics::planning).orElse(Planner::plan);
+        ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning);
         Fleet fleet = new Fleet(
-                metrics.map(counting -> counting.counted(loop)).orElseGet(() -> loop.apply(Planner::plan)::step),
-                loop.apply(Planner::plan)::protect,
+                metrics.map(counting -> counting.counted(loop)).orElse(loop::step),
+                loop::protect,
                 key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /** The operator's own metrics. No label names a cluster, so their number is fixed and the port tells nothing about tenants. */
 final class Metrics {
@@ -99,13 +98,17 @@ final class Metrics {
         };
     }
 
-    /** Returns steps that are counted. {@code loop} makes the loop for a planner. */
-    Fleet.Step counted(Function<Planning, ReconcileLoop> loop) {
-        ReconcileLoop counting = loop.apply((declaration, resolution, observation, published, ledger, now) ->
-                count(declaration.key(), Planner.plan(declaration, resolution, observation, published, ledger, now)));
-        return (key, ledger, clock) -> {
+    /** Returns the planner, with its actions and reasons counted. */
+    Planning planning() {
+        return (declaration, resolution, observation, published, ledger, now) ->
+                count(declaration.key(), Planner.plan(declaration, resolution, observation, published, ledger, now));
+    }
+
+    /** Returns the steps of a loop, which are counted and timed. */
+    Fleet.Step counted(ReconcileLoop loop) {
+        return (key, ledger, clock, rest) -> {
             try (var _ = reconciles.startTimer()) {
-                ReconcileLoop.Outcome outcome = counting.step(key, ledger, clock);
+                ReconcileLoop.Outcome outcome = loop.step(key, ledger, clock, rest);
                 if (outcome.gone()) {
                     waiting.remove(key);
                 }

@@ -94,7 +94,7 @@ class FleetTest {
         CompletableFuture<Void> allWoken = new CompletableFuture<>();
         List<String> turns = new CopyOnWriteArrayList<>();
         CountDownLatch steps = new CountDownLatch(clusters);
-        Fleet.Step step = (key, ledger, _) -> {
+        Fleet.Step step = (key, ledger, _, _) -> {
             allWoken.join();
             turns.add("step " + key.name());
             steps.countDown();

@@ -7,6 +7,8 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -94,6 +96,13 @@ public record ClusterStatus(
         return condition(PROGRESSING)
                 .map(condition -> condition.reason().equals(ClusterState.CREATING.word()))
                 .orElse(state == ClusterState.CREATING);
+    }
+
+    /** True if this status is Active, and the cluster still has as many pods as it asks for, all of them Ready. No server was asked. */
+    public boolean looksWellWith(Collection<PodView> pods) {
+        return state == ClusterState.ACTIVE
+                && desiredNodes == pods.size()
+                && pods.stream().allMatch(pod -> pod.ready() && !pod.terminating());
     }
 
     /** Returns which data is gone for good, if this status says so. */

@@ -1,19 +1,11 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
-import com.gomomento.valkey.operator.core.access.Trust;
-import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.Resolution;
-import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
-import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
@@ -23,31 +15,18 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.adoption.Adoption;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
-import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
-import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
-import com.gomomento.valkey.operator.core.reconcile.step.Context;
-import com.gomomento.valkey.operator.core.reconcile.step.Execution;
 import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
-import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
-import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
-import com.gomomento.valkey.operator.core.reconcile.step.Results;
-import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
-import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
-import com.gomomento.valkey.operator.core.reconcile.step.Targets;
 import com.gomomento.valkey.operator.core.reconcile.step.TurningPoints;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,8 +43,7 @@ public final class ReconcileLoop {
     private final KubernetesPort kubernetes;
     private final ValkeyPort valkey;
     private final Journal journal;
-    private final ZoneSpread defaultZoneSpread;
-    private final Planning planning;
+    private final Phases.Setup setup;
 
     /**
      * Creates the loop with the planner of this operator.
@@ -91,8 +69,7 @@ public final class ReconcileLoop {
         this.kubernetes = kubernetes;
         this.valkey = valkey;
         this.journal = journal;
-        this.defaultZoneSpread = defaultZoneSpread;
-        this.planning = planning;
+        this.setup = new Phases.Setup(kubernetes, valkey, journal, defaultZoneSpread, planning);
     }
 
     /**
@@ -113,6 +90,34 @@ public final class ReconcileLoop {
      *     at which the actions ended, which may be long after.
      */
     public Outcome step(ClusterKey key, Ledger ledger, InstantSource clock) {
+        return step(key, ledger, clock, new Rest());
+    }
+
+    /**
+     * Like {@link #step(ClusterKey, Ledger, InstantSource)}, but makes no plan while the cluster is at rest and stays as it is.
+     *
+     * @param rest the same for all steps of this cluster. The caller must {@link Rest#end} it whenever something has changed.
+     */
+    public Outcome step(ClusterKey key, Ledger ledger, InstantSource clock, Rest rest) {
+        Instant now = clock.instant();
+        Optional<Rest.Settled> known = rest.known(ledger, now);
+        if (known.isPresent()) {
+            Phases step = new Phases(setup, known.get().cluster(), known.get().resolution(), ledger, now, clock);
+            Observation seen = step.observe();
+            if (rest.hasHeard(seen, now)) {
+                return rest.goOn(ledger, now);
+            }
+            rest.end();
+            // Asking a silent server again would delay its failover.
+            if (kubernetes.observe(key).equals(step.cluster())) {
+                return finish(step, seen, rest);
+            }
+        }
+        return read(key, ledger, clock, rest);
+    }
+
+    /** A step that begins with reading Kubernetes. */
+    private Outcome read(ClusterKey key, Ledger ledger, InstantSource clock, Rest rest) {
         Instant now = clock.instant();
         // A pod of v0.6 is no member yet, so a plan would replace it.
         Optional<Duration> adopting = adopt(key, now);
@@ -138,7 +143,6 @@ public final class ReconcileLoop {
                 }
                 yield halt(declaration, published, reason, ledger, now);
             }
-
             case KubernetesPort.Present present
             when !canRun(present) ->
                 halt(
@@ -169,8 +173,16 @@ public final class ReconcileLoop {
                 // Servers of an earlier cluster are no members yet, so a plan would form an empty cluster beside them.
                 LeftoverStep.run(kubernetes, present, journal, now)
                         .map(again -> new Outcome(ledger, again, false))
-                        .orElseGet(() ->
-                                step(present, ledger.of(present.declaration().uid(), now), now, clock));
+                        .orElseGet(() -> {
+                            Phases step = new Phases(
+                                    setup,
+                                    present,
+                                    ledger.of(present.declaration().uid(), now),
+                                    now,
+                                    clock);
+                            step.handOver(); // The kubelet is already ending the primary of a deleted pod.
+                            return finish(step, step.observe(), rest);
+                        });
         };
     }
 
@@ -186,21 +198,15 @@ public final class ReconcileLoop {
         if (adopting || !(kubernetes.observe(key) instanceof KubernetesPort.Present cluster)) {
             return false;
         }
-        if (cluster.declaration().reach().isStandalone() || !looksWell(cluster)) {
+        Collection<PodView> pods = cluster.view().pods().values();
+        if (cluster.declaration().reach().isStandalone()
+                || cluster.published()
+                        .filter(status -> status.looksWellWith(pods))
+                        .isEmpty()) {
             return false;
         }
         Instant now = clock.instant();
-        Phases step = new Phases(cluster, Ledger.EMPTY.of(cluster.declaration().uid(), now), now, clock);
-        return step.urgent.watchRecorded(cluster.view(), step::observe);
-    }
-
-    /** True if a cluster was Active, and still has as many pods, all of them Ready. */
-    private static boolean looksWell(KubernetesPort.Present cluster) {
-        Collection<PodView> pods = cluster.view().pods().values();
-        return pods.stream().allMatch(pod -> pod.ready() && !pod.terminating())
-                && cluster.published()
-                        .filter(status -> status.state() == ClusterState.ACTIVE && status.desiredNodes() == pods.size())
-                        .isPresent();
+        return new Phases(setup, cluster, Ledger.EMPTY.of(cluster.declaration().uid(), now), now, clock).protect();
     }
 
     /** False if an embedder's ports lack what the cluster needs. */
@@ -238,13 +244,15 @@ public final class ReconcileLoop {
         return new Outcome(plan.ledger(), plan.requeueAfter(), false);
     }
 
-    /** The phases of a step after {@link #adopt}. A comment says why each write before the plan can't wait for it. */
-    private Outcome step(KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
-        Phases step = new Phases(cluster, ledger, now, clock);
-        step.handOver(); // The kubelet is already ending the primary of a deleted pod.
-        Observation seen = step.observe();
+    /** The phases of a step after the servers were asked. A comment says why each write before the plan can't wait for it. */
+    private Outcome finish(Phases step, Observation seen, Rest rest) {
+        KubernetesPort.Present cluster = step.cluster();
         step.elect(seen); // Clients of a crashed primary wait, and the next phase may take seconds.
         Observation observation = step.keepAccess(seen); // Only a server can judge ACL rules and TLS files.
+        if (rest.hasSeen(cluster, observation, step.now())) {
+            return rest.goOn(step.ledger(), step.now());
+        }
+        rest.end();
         Plan plan = step.plan(observation);
         // A repair removes the evidence of a loss of data. So the loss is published first, and nothing is repaired if
         // that fails.
@@ -257,124 +265,21 @@ public final class ReconcileLoop {
             publish(cluster.declaration(), cluster.published(), plan);
         }
         // Retention must not act before the status has the time of a loss.
-        return lossFirst ? outcome : step.moveData(plan, observation, outcome);
+        Outcome last = lossFirst ? outcome : step.moveData(plan, observation, outcome);
+        // No watch reports what this step has written itself.
+        if (Rest.mayFollow(cluster, observation, plan, last)
+                && kubernetes.observe(cluster.declaration().key()).equals(cluster)) {
+            rest.begin(cluster, step.resolution(), observation, last.ledger(), step.now());
+        }
+        return last;
     }
 
     /** Returns when to step again while the cluster is being adopted from v0.6, or given back. Empty if it is the planner's. */
     private Optional<Duration> adopt(ClusterKey key, Instant now) {
         return kubernetes
                 .adoption()
-                .flatMap(port -> new Adoption(port, kubernetes, valkey, journal, defaultZoneSpread).step(key, now));
-    }
-
-    /** What the phases of one step share. */
-    private final class Phases {
-        private final KubernetesPort.Present cluster;
-        private final Instant now;
-        private final Resolution resolution;
-        private final Optional<ClusterSpec> spec;
-        private final Optional<Trust> tls;
-        private final Optional<StandaloneShard> standalone;
-        private final Context context;
-        private final UrgentFailovers urgent;
-        private Ledger ledger;
-        private Duration spentOnAccess = Duration.ZERO;
-        private Instant plannedAt;
-
-        Phases(KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
-            this.cluster = cluster;
-            this.ledger = ledger;
-            this.now = now;
-            this.plannedAt = now;
-            this.resolution = SpecResolver.resolve(cluster.declaration(), cluster.catalog(), defaultZoneSpread);
-            this.spec = resolution instanceof Resolution.Resolved(ClusterSpec usable)
-                    ? Optional.of(usable)
-                    : ledger.lastGood();
-            this.tls = Targets.trust(cluster, ledger.access());
-            this.standalone = cluster.declaration().reach().isStandalone()
-                    ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
-                    : Optional.empty();
-            this.context = new Context(
-                    cluster.declaration().key(),
-                    Targets.of(cluster, tls, spec, ledger, now),
-                    standalone.isPresent() ? standalone.get() : valkey,
-                    journal,
-                    clock);
-            this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
-        }
-
-        void handOver() {
-            urgent.handOver(cluster.view());
-        }
-
-        Observation observe() {
-            KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
-            Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
-            return standalone.map(shard -> shard.whole(seen)).orElse(seen);
-        }
-
-        void elect(Observation seen) {
-            standalone.ifPresent(StandaloneShard::endSuperseded);
-
-            urgent.watch(seen);
-            valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
-            ledger = urgent.noted();
-        }
-
-        Observation keepAccess(Observation seen) {
-            Instant begun = context.now();
-            AccessStep.Result access = AccessStep.run(context, kubernetes, cluster, resolution, seen.reports(), ledger);
-            spentOnAccess = Duration.between(begun, context.now());
-            ledger = access.ledger();
-            return new Observation(seen.kubernetes(), seen.reports(), access.report());
-        }
-
-        Plan plan(Observation observation) {
-            Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, ledger);
-            Plan plan = planning.plan(
-                    cluster.declaration(),
-                    resolution,
-                    observation,
-                    RolloutStep.forPlanner(cluster.published()),
-                    informed,
-                    now);
-            plan.events().forEach(journal::record);
-            // The reports have grown older while users and certificates were kept.
-            plannedAt = context.now().minus(spentOnAccess);
-            return RolloutStep.addTo(plan, kubernetes, cluster);
-        }
-
-        Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
-            Ledger after = outcome.ledger();
-            List<BackupAction> actions = cluster.published()
-                    .map(status -> BackupPlanner.actions(cluster.declaration(), observation, status, plan, after, now))
-                    .orElse(List.of());
-            if (actions.isEmpty()) {
-                return outcome;
-            }
-            Map<String, ActionResult> results = BackupStep.run(
-                    context,
-                    kubernetes.backups().orElseThrow(),
-                    cluster.declaration(),
-                    new ChangeGate(kubernetes, cluster),
-                    actions,
-                    after);
-            return new Outcome(
-                    after.withResults(
-                            Refusals.next(after.refusals(), results, context.now()),
-                            after.pending(),
-                            after.directives()),
-                    Results.requeue(results.values(), outcome.requeueAfter()),
-                    false);
-        }
-
-        Outcome execute(Plan plan, Observation observation, boolean allowed) {
-            Results results = allowed
-                    ? new Execution(context, kubernetes, cluster.declaration(), observation).run(plan, plannedAt)
-                    : new Results(new LinkedHashMap<>());
-            return new Outcome(
-                    results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
-        }
+                .flatMap(port ->
+                        new Adoption(port, kubernetes, valkey, journal, setup.defaultZoneSpread()).step(key, now));
     }
 
     /** Publishes the status. Returns true if it is known to be in force. */

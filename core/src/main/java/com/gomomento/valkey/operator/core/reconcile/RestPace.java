@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class RestPace {
 
     /** What the planner asks for while it waits for nothing. */
-    private static final Duration USUAL = Duration.ofSeconds(5);
+    static final Duration USUAL = Duration.ofSeconds(5);
 
     private static final int LEAST_SHARDS = 3;
     private static final int MEMBERS_A_LOOK = 50;

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.kubernetes.watch;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.WakeListener;
 import com.gomomento.valkey.operator.kubernetes.WatchHealth;
@@ -169,18 +168,16 @@ public final class Watches implements AutoCloseable {
         recount.run();
     }
 
-    /** True if a cluster was Active, and still has as many pods that are Ready. The others are woken first. */
+    /** Clusters that don't look well are woken first. */
     private boolean looksWell(ClusterKey key) {
         return mirror.clusters
                 .get(ObjectName.of(key))
                 .flatMap(cluster -> cluster.value()
                         .status()
-                        .filter(status -> status.state() == ClusterState.ACTIVE
-                                && status.desiredNodes()
-                                        == mirror.pods.ownedBy(key.namespace(), cluster.uid()).stream()
-                                                .flatMap(pod -> Mirror.readable(pod.value()).stream())
-                                                .filter(pod -> pod.ready() && !pod.terminating())
-                                                .count()))
+                        .filter(status ->
+                                status.looksWellWith(mirror.pods.ownedBy(key.namespace(), cluster.uid()).stream()
+                                        .flatMap(pod -> Mirror.readable(pod.value()).stream())
+                                        .toList())))
                 .isPresent();
     }
 

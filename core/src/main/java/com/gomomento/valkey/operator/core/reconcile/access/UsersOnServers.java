@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 final class UsersOnServers {
     static final String FAILED = "ACL LOAD failed, will retry next tick";
 
-    /** A change by hand is noticed after this time, so that it is undone within a heartbeat. */
-    private static final Duration RECHECK = Duration.ofSeconds(15);
+    /** A change by hand is noticed by the first step after this time. It is under 15 s, so that every other check falls on a heartbeat. */
+    private static final Duration RECHECK = Duration.ofMillis(14_500);
 
     /** The lists of many servers with many users would not fit into the operator's heap together. */
     private static final int AT_ONCE = 32;

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
+import com.gomomento.valkey.operator.core.reconcile.Rest;
 import com.gomomento.valkey.operator.core.reconcile.RestPace;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -57,6 +58,7 @@ final class SimOperator {
     private final class Runner {
 
         private final ClusterKey key;
+        private final Rest rest = new Rest();
         private Ledger ledger = Ledger.EMPTY;
         private boolean stepping;
         private boolean woken;
@@ -103,6 +105,9 @@ final class SimOperator {
         private void step() {
             stepping = true;
             long before = writes;
+            if (woken) {
+                rest.end();
+            }
             woken = false;
             boolean onlyProtects = !hadTurn && fleet() == LARGE_FLEET;
             hadTurn = true;
@@ -113,7 +118,7 @@ final class SimOperator {
 
             ReconcileLoop.Outcome outcome;
             try {
-                outcome = loop.step(key, ledger, timeline::now);
+                outcome = loop.step(key, ledger, timeline::now, rest);
             } catch (Life.Ended _) {
                 return;
             }

@@ -43,7 +43,7 @@ jobs:
           # The tests of upgrades and of the Java API build earlier commits.
           fetch-depth: 0
           persist-credentials: false
-      - run: .ci/run
+      - run: ./dev test all
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v4

@@ -1,9 +1,12 @@
 # shellcheck shell=bash
 # ./dev test: its tiers, which parts each of them runs, and what may run beside what. docs/dev/TESTING.md says what they check.
 
-TIERS=(main rest all shell quick sim api image local it mutation soak release)
+TIERS=(main ci rest all shell quick sim api image local it mutation soak release)
 # Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
-OLDER_KUBERNETES=(1.30 1.33)
+OLDER_TOURS=("group tour 1.30" "group tour 1.33")
+OTHER_GROUPS=("group scenarios" "group outages" "group disturbances" "group parts" "${OLDER_TOURS[@]}")
+# CI has 45 minutes on two cores. The outages alone would take half of that, because they wait for Kubernetes one at a time.
+CI_GROUPS=("group scenarios" "group disturbances" "group parts" "${OLDER_TOURS[0]}")
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
 # "soak" --minutes and --seed.
@@ -20,7 +23,7 @@ command_test() {
     shift || true
     [[ " ${TIERS[*]} " == *" $tier "* ]] || die "test: no tier '$tier'; there are ${TIERS[*]}"
     case $tier$# in
-        rest0 | all0 | it0 | local0)
+        ci0 | rest0 | all0 | it0 | local0)
             has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
             ;;
     esac
@@ -31,10 +34,11 @@ command_test() {
     start=$(now_ms)
     case $tier$# in
         main0) run_main ;;
-        rest0) when_compiled run_rest ;;
+        ci0) when_compiled run_rest "${CI_GROUPS[@]}" ;;
+        rest0) when_compiled run_rest "${OTHER_GROUPS[@]}" local ;;
         all0)
             run_main
-            when_compiled run_rest
+            when_compiled run_rest "${OTHER_GROUPS[@]}" local
             ;;
         it0) when_compiled run_all_groups ;;
         sim0 | api0)
@@ -68,7 +72,7 @@ when_compiled() {
 run_all_groups() {
     run_main_scenarios
     run_part servers
-    run_other_scenarios
+    run_side_by_side "${OTHER_GROUPS[@]}"
 }
 
 run_main_scenarios() {
@@ -77,10 +81,11 @@ run_main_scenarios() {
     await_lanes
 }
 
-# The simulator only computes, so it takes the time that the others leave.
+# run_rest "PART ARGUMENT..."...: with these parts that need a Kubernetes. The simulator only computes, so it takes the time that
+# the others leave.
 run_rest() {
     start_lane sim at_low_priority run_part sim sample
-    start_lane_with "" others run_rest_on_real_parts
+    start_lane_with "" others run_rest_on_real_parts "$@"
     await_lanes
 }
 
@@ -89,17 +94,16 @@ run_rest_on_real_parts() {
     start_lane servers run_part servers
     start_lane image at_low_priority run_parts api image
     await_lanes
-    run_other_scenarios local
+    run_side_by_side "$@"
 }
 
-# run_other_scenarios [PART]: the longest parts first, and only one instance for each core. Even an idle one takes a fifth of a
-# core, so more of them would make the whole run slower.
-run_other_scenarios() {
+# run_side_by_side "PART ARGUMENT..."...: name the longest first. There is only one instance for each core. Even an idle one takes a
+# fifth of a core, so more of them would make the whole run slower.
+run_side_by_side() {
     local lane taken
     taken=$(mktemp -d)
     for lane in $(seq "$(nproc)"); do
-        start_lane "lane-$lane" run_untaken "$taken" "group "{scenarios,outages,disturbances} "$@" "group parts" \
-            "${OLDER_KUBERNETES[@]/#/group tour }"
+        start_lane "lane-$lane" run_untaken "$taken" "$@"
     done
     await_lanes
     rm -r "$taken"

@@ -44,7 +44,7 @@ class CommandsIT {
             "./dev down",
             "this instance ends with it, and ./dev test local runs it",
             "./dev test",
-            "CI runs it before this test",
+            "./dev test all runs it before this test",
             "./dev test all",
             "it runs this test",
             "./dev maven -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"

@@ -62,7 +62,7 @@ def now(micros: str = "") -> str:
 
 
 class Kubelets:
-    """So many Kubernetes nodes. Each pod gets the status of a real one, with its own address."""
+    """So many Kubernetes nodes. Each pod gets the status of a real one, with its own address and size."""
 
     def __init__(self, api: Api, servers: Servers, count: int, real_status: Json) -> None:
         self.api, self.servers, self.real_status = api, servers, real_status
@@ -99,7 +99,8 @@ class Kubelets:
             if event != "DELETED" and pod["spec"].get("nodeName") in self.alive and task not in self.handled:
                 self.handled.add(task)
                 brief = {key: pod["metadata"][key] for key in ("uid", "name", "namespace")}
-                brief |= {"node": pod["spec"]["nodeName"], "cluster": pod["metadata"]["labels"]["app.kubernetes.io/instance"]}
+                brief |= {"node": pod["spec"]["nodeName"], "cluster": pod["metadata"]["labels"]["app.kubernetes.io/instance"],
+                          "resources": pod["spec"]["containers"][0]["resources"]}
                 self.work.submit(getattr(self, wish), brief).add_done_callback(self.tell_failure)
 
     @staticmethod
@@ -116,6 +117,9 @@ class Kubelets:
         server = self.servers.start(*(base64.b64decode(files[name]).decode() for name in ("users.acl", "replication.conf")))
         self.running[pod["uid"]] = pod, server
         status = self.real_status | {"podIP": server.ip, "podIPs": [{"ip": server.ip}], "startTime": now()}
+        # With the size of the real pod, the operator would wait for a resize.
+        size = {"resources": pod["resources"], "allocatedResources": pod["resources"]["requests"]}
+        status["containerStatuses"] = [container | size for container in status["containerStatuses"]]
         self.api.call("PATCH", self.path(pod) + "/status", {"status": status})
 
     def delete(self, pod: Json) -> None:

@@ -4,7 +4,9 @@
 TIERS=(main ci rest all shell quick sim api image local it mutation soak release)
 # Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
 OLDER_TOURS=("group tour 1.30" "group tour 1.33")
-OTHER_GROUPS=("group scenarios" "group outages" "group disturbances" "group parts" "${OLDER_TOURS[@]}")
+LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
+SHORT_GROUPS=("group parts" "${OLDER_TOURS[@]}")
+REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}")
 # CI has 45 minutes on two cores. The outages alone would take half of that, because they wait for Kubernetes one at a time.
 CI_GROUPS=("group scenarios" "group disturbances" "group parts" "${OLDER_TOURS[0]}")
 
@@ -35,10 +37,10 @@ command_test() {
     case $tier$# in
         main0) run_main ;;
         ci0) when_compiled run_rest "${CI_GROUPS[@]}" ;;
-        rest0) when_compiled run_rest "${OTHER_GROUPS[@]}" local ;;
+        rest0) when_compiled run_rest "${REST_PARTS[@]}" ;;
         all0)
             run_main
-            when_compiled run_rest "${OTHER_GROUPS[@]}" local
+            when_compiled run_rest "${REST_PARTS[@]}"
             ;;
         it0) when_compiled run_all_groups ;;
         sim0 | api0)
@@ -72,7 +74,7 @@ when_compiled() {
 run_all_groups() {
     run_main_scenarios
     run_part servers
-    run_side_by_side "${OTHER_GROUPS[@]}"
+    run_side_by_side "${LONG_GROUPS[@]}" "${SHORT_GROUPS[@]}"
 }
 
 run_main_scenarios() {

@@ -16,19 +16,24 @@ final class InfoLines {
     /** Unknown to servers, so that none can send names that all have one hash code. */
     private static final long FACTOR = new SecureRandom().nextLong() | 1;
 
-    private static final int FIRST_CAPACITY = 512;
+    /** Lines are some 30 letters long, so the first table is seldom too small. */
+    private static final int LETTERS_AN_ENTRY = 8;
+
+    private static final int LARGEST_FIRST_CAPACITY = 512;
 
     private final String text;
     private final List<String> modules = new ArrayList<>();
     private boolean listsModules;
 
     /** A hash table. Each line has three places: its hash code, where it begins, and where its colon is. A free entry has no colon. */
-    private int[] table = new int[3 * FIRST_CAPACITY];
+    private int[] table;
 
     private int count;
 
     private InfoLines(String text) {
         this.text = text;
+        this.table = new int
+                [3 * Integer.highestOneBit(Math.clamp(text.length() / LETTERS_AN_ENTRY, 2, LARGEST_FIRST_CAPACITY))];
     }
 
     /**

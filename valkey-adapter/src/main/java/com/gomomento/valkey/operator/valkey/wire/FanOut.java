@@ -4,18 +4,18 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -33,7 +33,6 @@ public final class FanOut implements AutoCloseable {
      */
     public <S, R> List<R> all(
             List<S> subjects, Duration limit, Function<S, R> task, BiFunction<S, String, R> otherwise) {
-        long end = System.nanoTime() + limit.toNanos();
         List<Future<R>> futures = new ArrayList<>();
         try {
             subjects.forEach(subject -> futures.add(threads.submit(() -> task.apply(subject))));
@@ -44,8 +43,10 @@ public final class FanOut implements AutoCloseable {
                     .toList();
         }
         List<R> results = new ArrayList<>();
-        for (int i = 0; i < subjects.size(); i++) {
-            results.add(result(subjects.get(i), futures.get(i), end, otherwise));
+        try (Deadline _ = cancelAfter(limit, futures)) {
+            for (int i = 0; i < subjects.size(); i++) {
+                results.add(result(subjects.get(i), futures.get(i), otherwise));
+            }
         }
         return List.copyOf(results);
     }
@@ -56,7 +57,6 @@ public final class FanOut implements AutoCloseable {
      */
     public <R> SortedMap<NodeName, R> byName(
             List<Target> servers, Duration limit, Function<Target, Optional<R>> question) {
-        long end = System.nanoTime() + limit.toNanos();
         SortedMap<NodeName, Future<Optional<R>>> futures = new TreeMap<>();
         SortedMap<NodeName, R> answers = new TreeMap<>();
         try {
@@ -65,16 +65,21 @@ public final class FanOut implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             return answers;
         }
-        futures.forEach((name, future) ->
-                result(name, future, end, (_, _) -> Optional.empty()).ifPresent(answer -> answers.put(name, answer)));
+        try (Deadline _ = cancelAfter(limit, futures.values())) {
+            futures.forEach((name, future) ->
+                    result(name, future, (_, _) -> Optional.empty()).ifPresent(answer -> answers.put(name, answer)));
+        }
         return answers;
     }
 
-    private static <S, R> R result(S subject, Future<R> future, long end, BiFunction<S, String, R> otherwise) {
+    private static <R> Deadline cancelAfter(Duration limit, Collection<Future<R>> futures) {
+        return Deadline.after(limit, () -> futures.forEach(future -> future.cancel(true)));
+    }
+
+    private static <S, R> R result(S subject, Future<R> future, BiFunction<S, String, R> otherwise) {
         try {
-            return future.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            future.cancel(true);
+            return future.get();
+        } catch (CancellationException e) {
             return otherwise.apply(subject, "no result in time");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {

@@ -16,8 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -26,7 +24,8 @@ import javax.net.ssl.SSLSocket;
  * server whose certificate has expired (docs/adr/0018-tls.md).
  */
 public final class SocketLink implements Link {
-    private static final int BUFFER_BYTES = 2048;
+    /** The usual observation fits, and so takes one read. */
+    private static final int BUFFER_BYTES = 8192;
 
     private final RespSocket socket;
     private final MeteredReplies replies;
@@ -47,8 +46,9 @@ public final class SocketLink implements Link {
     public static SocketLink withTls(Target target, Shares.Share share, Duration limit) throws NoAnswer {
         RespSocket socket = new RespSocket(target);
         List<List<String>> introduction = socket.introduction();
-        CompletableFuture<Boolean> done = closeUnlessDone(socket, limit.multipliedBy(2));
-        try (Allowance allowance = new Allowance(introduction, share, limit)) {
+        Deadline deadline = Deadline.after(limit.multipliedBy(2), socket::close);
+        try (deadline;
+                Allowance allowance = new Allowance(introduction, share, limit)) {
             socket.dial(limit);
             SocketLink link = new SocketLink(socket, target.password());
             if (link.exchange(introduction, allowance, StandardCharsets.UTF_8).getFirst()
@@ -67,21 +67,10 @@ public final class SocketLink implements Link {
                     refused
                             ? new Unreachable(Reason.COMPLAINS, "the TLS handshake failed: " + e.getMessage())
                             : SocketProbe.failure(
-                                    done.isDone() ? new SocketTimeoutException() : e, socket.wasAccepted(), limit));
-        } finally {
-            done.complete(true);
+                                    deadline.hasPassed() ? new SocketTimeoutException() : e,
+                                    socket.wasAccepted(),
+                                    limit));
         }
-    }
-
-    /** Closing the socket ends every wait, for room to write and for an answer, however slowly the server sends. */
-    private static CompletableFuture<Boolean> closeUnlessDone(RespSocket socket, Duration limit) {
-        CompletableFuture<Boolean> done =
-                new CompletableFuture<Boolean>().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-        var _ = done.exceptionally(_ -> {
-            socket.close();
-            return false;
-        });
-        return done;
     }
 
     /** Returns the certificates that the server showed, its own first. */
@@ -94,14 +83,13 @@ public final class SocketLink implements Link {
     @Override
     public List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
             throws NoAnswer {
-        CompletableFuture<Boolean> answered = closeUnlessDone(socket, limit);
-        try {
+        // Closing the socket ends every wait, for room to write and for an answer, however slowly the server sends.
+        Deadline deadline = Deadline.after(limit, socket::close);
+        try (deadline) {
             return exchange(commands, allowance, charset);
         } catch (IOException e) {
             close();
-            throw answered.isDone() ? NoAnswer.late(limit) : NoAnswer.of(e);
-        } finally {
-            answered.complete(true);
+            throw deadline.hasPassed() ? NoAnswer.late(limit) : NoAnswer.of(e);
         }
     }
 

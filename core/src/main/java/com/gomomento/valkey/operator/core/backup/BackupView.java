@@ -24,6 +24,14 @@ public record BackupView(List<Backup> backups, Optional<Backup> referred, List<M
         movers = List.copyOf(movers);
     }
 
+    /** True while a mover exists, or a backup still needs one. */
+    public boolean hasWork() {
+        return !movers.isEmpty()
+                || backups.stream()
+                        .anyMatch(backup ->
+                                backup.isUnfinished() || backup.status().leftovers());
+    }
+
     /** Returns the mover that logs in as this user. */
     public Optional<Mover> mover(MoverUser user) {
         return movers.stream().filter(mover -> mover.user() == user).findFirst();

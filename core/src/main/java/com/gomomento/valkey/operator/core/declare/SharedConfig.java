@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * What a ValkeyConfig, its bases and its ValkeyImage say about servers, merged. Users and restrictions are no part of it, because changes of
@@ -47,6 +48,18 @@ public record SharedConfig(
 
     /** Returns what the catalog says now; empty if an object is missing or can't be read, or if all that is too long to keep. */
     public static Optional<SharedConfig> of(String name, Catalog catalog) {
+        return of(name, catalog, (chain, image) -> sources(chain, image, catalog));
+    }
+
+    /** True if the catalog says the same about servers, whichever objects say it. That needs no digests, so it is cheaper than {@link #of}. */
+    public boolean agreesWith(Catalog catalog) {
+        return of(name, catalog, (_, _) -> Optional.of(sources)).equals(Optional.of(this));
+    }
+
+    private static Optional<SharedConfig> of(
+            String name,
+            Catalog catalog,
+            BiFunction<ConfigChain, Catalog.Image, Optional<SortedMap<String, String>>> sources) {
         Problems problems = new Problems();
         Optional<ConfigChain> found =
                 ConfigChain.follow(name, catalog, problems).filter(_ -> problems.isEmpty());
@@ -57,8 +70,24 @@ public record SharedConfig(
             return Optional.empty();
         }
         ConfigChain chain = found.orElseThrow();
+        SortedMap<String, String> directives = new TreeMap<>();
+        chain.directives().forEach((directive, value) -> directives.put(directive, value.value()));
+        return sources.apply(chain, image)
+                .map(digests -> new SharedConfig(
+                        name,
+                        imageRef.get(),
+                        image,
+                        chain.cpu().map(Sourced::value),
+                        chain.memory().map(Sourced::value),
+                        directives,
+                        chain.exporter().map(Sourced::value),
+                        digests));
+    }
+
+    private static Optional<SortedMap<String, String>> sources(
+            ConfigChain chain, Catalog.Image image, Catalog catalog) {
         SortedMap<String, String> texts = new TreeMap<>();
-        texts.put(IMAGE + imageRef.get(), image.toString());
+        texts.put(IMAGE + chain.imageRef().orElseThrow().value(), image.toString());
         chain.names()
                 .forEach(each -> texts.put(
                         CONFIG + each, text(References.config(catalog, each).orElseThrow())));
@@ -66,17 +95,7 @@ public record SharedConfig(
             return Optional.empty();
         }
         texts.replaceAll((_, text) -> Fingerprint.of(text).hex());
-        SortedMap<String, String> directives = new TreeMap<>();
-        chain.directives().forEach((directive, value) -> directives.put(directive, value.value()));
-        return Optional.of(new SharedConfig(
-                name,
-                imageRef.get(),
-                image,
-                chain.cpu().map(Sourced::value),
-                chain.memory().map(Sourced::value),
-                directives,
-                chain.exporter().map(Sourced::value),
-                texts));
+        return Optional.of(texts);
     }
 
     private static String text(Catalog.Config config) {

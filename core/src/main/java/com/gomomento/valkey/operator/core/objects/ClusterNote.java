@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ public record ClusterNote(
 
     private static final int MOST_EARLIER = 4;
     private static final int LONGEST = 1024;
+    private static final Pattern SPACE = Pattern.compile("\\s+");
 
     /** Keeps the latest of the earlier clusters. */
     public ClusterNote {
@@ -50,7 +52,8 @@ public record ClusterNote(
     /** Reads the annotation; empty if it has another form. Later releases may add words. */
     public static Optional<ClusterNote> parse(String text) {
         Map<String, String> words = new HashMap<>();
-        Stream.of(text.substring(0, Math.min(text.length(), LONGEST)).strip().split("\\s+"))
+        Stream.of(SPACE.split(
+                        text.substring(0, Math.min(text.length(), LONGEST)).strip()))
                 .map(word -> word.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> words.put(pair[0], pair[1]));

@@ -57,11 +57,7 @@ public final class BackupPlanner {
                 .ifPresent(due -> actions.add(new BackupAction.Create(
                         Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
         // Most steps have nothing to do with a mover, and are spared a second look at the members.
-        if (published.unfinishedFill().isPresent()
-                || !view.movers().isEmpty()
-                || view.backups().stream()
-                        .anyMatch(backup ->
-                                backup.isUnfinished() || backup.status().leftovers())) {
+        if (published.unfinishedFill().isPresent() || view.hasWork()) {
             ObservedCluster cluster = ObservedCluster.of(declaration, observation, Optional.of(published), ledger, now);
             // Backups and refills go on while the spec can't be used.
             ledger.lastGood()

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.reconcile;
 import com.gomomento.valkey.operator.core.access.AccessLedger;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
-import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -41,7 +40,6 @@ public final class Rest {
     /** True if a step has changed nothing, and nothing that it has seen depends on the next few seconds. */
     static boolean mayFollow(Present cluster, Observation observation, Plan plan, ReconcileLoop.Outcome outcome) {
         Ledger ledger = outcome.ledger();
-        BackupView backups = cluster.view().backups();
         return plan.actions().isEmpty()
                 && plan.reasons().isEmpty()
                 && cluster.published().equals(Optional.of(plan.status()))
@@ -50,10 +48,7 @@ public final class Rest {
                 && ledger.pending().isEmpty()
                 && ledger.setbacks().isEmpty()
                 && Steadiness.isCalm(observation.reports())
-                && backups.movers().isEmpty()
-                && backups.backups().stream()
-                        .noneMatch(backup ->
-                                backup.isUnfinished() || backup.status().leftovers())
+                && !cluster.view().backups().hasWork()
                 && cluster.view()
                         .aclFile()
                         .filter(file -> !PasswordHistory.of(file).overwritten().isEmpty())

@@ -21,7 +21,9 @@ public final class Hold {
      * @param published the cluster's status
      */
     public static Catalog catalog(ClusterDeclaration cluster, Catalog today, Optional<ClusterStatus> published) {
-        if (applied(cluster, published).isEmpty()) {
+        if (applied(cluster, published)
+                .filter(applied -> !applied.config().agreesWith(today))
+                .isEmpty()) {
             return today;
         }
         return SharedConfig.of(cluster.configRef(), today)

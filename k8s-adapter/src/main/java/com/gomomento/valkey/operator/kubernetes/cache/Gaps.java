@@ -35,6 +35,9 @@ public final class Gaps {
 
     /** Returns why objects of a cluster may be missing. */
     synchronized Optional<String> of(String namespace, String uid, long knownSince) {
+        if (clusters.isEmpty() && strangers.isEmpty()) {
+            return Optional.empty();
+        }
         return Optional.ofNullable(clusters.getOrDefault(namespace, Map.of()).get(uid))
                 .or(() -> Optional.ofNullable(strangers.get(namespace))
                         .filter(gap -> gap.first().at() - knownSince <= 0

@@ -32,6 +32,11 @@ import java.util.stream.Stream;
 /** The operator's copy of the watched objects, one cache for each kind. */
 public final class Mirror {
 
+    /** The kinds in which a gap stops every cluster. */
+    private static final List<ResourceKind> NEEDED = Stream.of(ResourceKind.values())
+            .filter(kind -> kind != ResourceKind.CLUSTER && kind != ResourceKind.CLAIM)
+            .toList();
+
     /** The {@code target} of this module's log lines. */
     public static final String TARGET = "operator.kubernetes";
 
@@ -120,22 +125,24 @@ public final class Mirror {
 
     /** Returns why the mirror may lack objects of this cluster, other than claims. */
     public Optional<String> gap(ClusterDeclaration cluster) {
-        return gap(
-                cluster,
-                Stream.of(ResourceKind.values())
-                        .filter(kind -> kind != ResourceKind.CLUSTER && kind != ResourceKind.CLAIM));
+        return gap(cluster, NEEDED);
     }
 
     /** Returns why the mirror may lack claims of this cluster. That does not stop a cluster without volumes. */
     public Optional<String> gapInClaims(ClusterDeclaration cluster) {
-        return gap(cluster, Stream.of(ResourceKind.CLAIM));
+        return gap(cluster, List.of(ResourceKind.CLAIM));
     }
 
-    private Optional<String> gap(ClusterDeclaration cluster, Stream<ResourceKind> kinds) {
+    private Optional<String> gap(ClusterDeclaration cluster, List<ResourceKind> kinds) {
         String namespace = cluster.key().namespace();
         long since = clusters.since(namespace, cluster.uid()).orElseGet(System::nanoTime);
-        return kinds.flatMap(kind -> of(kind).gaps().of(namespace, cluster.uid(), since).stream())
-                .findFirst();
+        for (ResourceKind kind : kinds) {
+            Optional<String> gap = of(kind).gaps().of(namespace, cluster.uid(), since);
+            if (gap.isPresent()) {
+                return gap;
+            }
+        }
+        return Optional.empty();
     }
 
     synchronized Map<String, Machine> machines() {

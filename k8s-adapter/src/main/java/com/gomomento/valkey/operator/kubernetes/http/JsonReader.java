@@ -144,6 +144,7 @@ public final class JsonReader implements AutoCloseable {
             room = metadata ? LARGEST_METADATA_FIELD : room;
             if (metadata && name.equals(SKIPPED)) {
                 parser.skipChildren();
+                fields.put(KubeObject.MANAGED, true);
             } else if (metadata && name.equals("ownerReferences") && first == JsonToken.START_ARRAY) {
                 fields.put(name, owners());
             } else if (part.equals("data") && !intake.dataKeys().test(name)) {

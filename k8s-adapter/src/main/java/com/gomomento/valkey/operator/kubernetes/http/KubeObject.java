@@ -16,6 +16,14 @@ public record KubeObject(Map<String, Object> fields) {
     /** The key under which {@link JsonReader} notes {@link #leftOut}. No field of Kubernetes has such a name. */
     static final String LEFT_OUT = "#leftOut";
 
+    /** The key of the metadata under which {@link JsonReader} notes {@link #hasManagedFields}. */
+    static final String MANAGED = "#managed";
+
+    /** True if the API server keeps track of who has written each field. */
+    public boolean hasManagedFields() {
+        return metadata().flag(MANAGED);
+    }
+
     /** The paths of the first fields that were too large to be read, such as {@code spec.acl}. */
     public List<String> leftOut() {
         return words(LEFT_OUT);

@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ import java.util.TreeMap;
 public final class KubernetesLoadPort implements LoadPort {
 
     /** A manager of its own lets audit logs tell samples from changes. */
-    private static final String SAMPLE = "/status?fieldManager=" + Markers.OPERATOR + "-utilization";
+    private static final String MANAGER = "?fieldManager=" + Markers.OPERATOR + "-utilization";
 
     /** Enough for 6,000 pods and an API server that answers within 40 ms. */
     private static final int AT_ONCE = 8;
@@ -43,6 +44,9 @@ public final class KubernetesLoadPort implements LoadPort {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** Where a policy forbids dropping {@code managedFields}, trying it with each sample would double the calls. */
+    private static final Duration AFTER_FAILED_DROP = Duration.ofMinutes(1);
+
     /** Samples of all clusters together leave most of {@link ApiServer}'s parallel calls to repairs. */
     private final Turns turns = new Turns(AT_ONCE, 3);
 
@@ -50,6 +54,7 @@ public final class KubernetesLoadPort implements LoadPort {
     private final Mirror mirror;
     private final Observer observer;
     private final EventWriter events;
+    private volatile long dropFromNanos = System.nanoTime();
 
     public KubernetesLoadPort(ApiServer api, Mirror mirror, Observer observer, EventWriter events) {
         this.api = api;
@@ -81,9 +86,7 @@ public final class KubernetesLoadPort implements LoadPort {
             Answer answer = turns.take(
                             key.namespace(),
                             LoadLoop.EVERY,
-                            () -> api.merge(
-                                    ResourceKind.NODE.path(Names.member(key, node)) + SAMPLE,
-                                    Map.of("status", ResourceEncoder.utilization(utilization))))
+                            () -> write(ResourceKind.NODE.path(Names.member(key, node)), utilization))
                     .orElseGet(() ->
                             new Answer.NotSent("not sent, because other samples are still waiting for the API server"));
             return answer instanceof Answer.Reply reply && reply.notFound()
@@ -93,6 +96,31 @@ public final class KubernetesLoadPort implements LoadPort {
             // The cluster is gone, or the operator stops.
             Thread.currentThread().interrupt();
             return new ActionResult.AlreadyDone();
+        }
+    }
+
+    private Answer write(String path, Utilization utilization) {
+        Answer answer =
+                api.merge(path + "/status" + MANAGER, Map.of("status", ResourceEncoder.utilization(utilization)));
+        if (answer instanceof Answer.Reply reply && reply.body().hasManagedFields()) {
+            dropManagedFields(path);
+        }
+        return answer;
+    }
+
+    /**
+     * They are half of a ValkeyNode's size, and half of the API server's work for a sample. Once they are empty, it keeps none until somebody
+     * uses server-side apply (docs/adr/0047-large-fleets.md). Neither a creation nor a write of the status can empty them.
+     */
+    private void dropManagedFields(String path) {
+        if (System.nanoTime() - dropFromNanos < 0) {
+            return;
+        }
+        Answer answer = api.merge(path + MANAGER, Map.of("metadata", Map.of("managedFields", List.of(Map.of()))));
+        if (!(answer instanceof Answer.Reply reply
+                && (reply.successful() || reply.notFound())
+                && !reply.body().hasManagedFields())) {
+            dropFromNanos = System.nanoTime() + AFTER_FAILED_DROP.toNanos();
         }
     }
 

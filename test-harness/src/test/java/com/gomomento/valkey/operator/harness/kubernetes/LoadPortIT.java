@@ -49,6 +49,33 @@ class LoadPortIT extends SharedBed {
         TestCluster.eventually("it has 500 members", () -> cluster.declaration().shards() == 5);
     }
 
+    /** With them, each sample would cost the API server twice as much. */
+    @Test
+    void theFirstSampleEndsTheManagedFieldsOfAValkeyNode() throws InterruptedException {
+        TestCluster cluster = bed.cluster(port, "lean");
+        cluster.run(cluster.member("0000a"));
+        var node = bed.admin()
+                .genericKubernetesResources("valkey.gomomento.com/v1alpha1", "ValkeyNode")
+                .inNamespace(bed.namespace())
+                .withName(cluster.name("0000a").value());
+        var before = node.get().getMetadata();
+        assertThat(before.getManagedFields()).isNotEmpty();
+
+        for (int bytes = 1; bytes <= 2; bytes++) {
+            Utilization sample = new Utilization(0, OptionalDouble.empty(), bytes, 0, 0, 0, 0, 0, Instant.EPOCH);
+            assertThat(publish(cluster, cluster.name("0000a"), sample)).isEqualTo(new ActionResult.Applied());
+
+            var after = node.get();
+            assertThat(after.<Integer>get("status", "utilization", "memoryUsedBytes"))
+                    .isEqualTo(bytes);
+            assertThat(after.getMetadata().getManagedFields()).isEmpty();
+            assertThat(after.getMetadata())
+                    .usingRecursiveComparison()
+                    .ignoringFields("managedFields", "resourceVersion")
+                    .isEqualTo(before);
+        }
+    }
+
     /** Prints how much slower another call is meanwhile. */
     @Test
     void aThousandSamplesAtOnceWakeNobodyAndLeaveRoomForOtherCalls() throws Exception {

@@ -11,6 +11,7 @@ resources:
     memory: 128Mi
   limits:
     memory: 384Mi
+largeFleet: false
 
 logLevel: info
 defaultZoneSpread: bestEffort

@@ -26,7 +26,8 @@ for jar in "$WORK"/maven/operator-app/{operator-app-*,lib/*}.jar; do
     install -m 644 "$jar" "$WORK/$layer/$OPERATOR_HOME/lib/"
 done
 home=$WORK/operator/$OPERATOR_HOME
-install -m 644 "$RECIPE/jvm.args" "$CHECKOUT/LICENSE" "$home"
+install -m 644 "$CHECKOUT/LICENSE" "$home"
+cat "$RECIPE"/{jvm,small-fleet}.args >"$home/jvm.args"
 # The AOT cache is valid for exactly this class path, so it is spelt out and sorted.
 {
     echo "-cp"
@@ -34,6 +35,7 @@ install -m 644 "$RECIPE/jvm.args" "$CHECKOUT/LICENSE" "$home"
     echo com.gomomento.valkey.operator.app.Main
 } >"$home/main.args"
 echo "-XX:AOTCache=/$OPERATOR_HOME/operator.aot" | cat "$home/jvm.args" - "$home/main.args" >"$home/java.args"
+echo "-XX:AOTCache=/$OPERATOR_HOME/operator.aot" | cat "$RECIPE"/{jvm,large-fleet}.args - "$home/main.args" >"$home/large-fleet.args"
 
 # The mover's own jars have their own folder. It shares the others with the operator.
 mkdir -p "$WORK"/{libraries,operator}/$OPERATOR_HOME/mover

@@ -70,6 +70,12 @@ class Options(unittest.TestCase):
         self.assertEqual({"limits": {"memory": "1Gi", "cpu": 2}}, container["resources"])
         self.assertEqual(0, rendered["Deployment/valkey-operator"]["spec"]["replicas"])
 
+    def test_values_for_a_large_fleet_agree_with_the_patch_in_the_manual(self) -> None:
+        values, patch = map(yaml.safe_load, re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/user/SIZING.md").read_text()))
+        container = pod(render(values))["spec"]["containers"][0]
+        self.assertEqual([{field: container[field] for field in ("name", "command", "resources")}],
+                         patch["spec"]["template"]["spec"]["containers"])
+
     def test_scheduling(self) -> None:
         verbatim: Tree = {
             "imagePullSecrets": [{"name": "login"}], "priorityClassName": "123",

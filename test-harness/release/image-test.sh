@@ -73,7 +73,7 @@ reads_a_volume() {
 # description ARCHIVE ROOT: the names of Debian's files have versions, which may change between two builds.
 description() {
     config_of "$1" | jq -S '{architecture, os} + (.config | {User, Entrypoint, Env: (.Env | sort)})'
-    (cd "$2" && find . -mindepth 1 -printf '%p %y %m %U\n' | sed -E 's/\.so[.0-9]*/.so/' | sort && cat opt/valkey-operator/{java,mover,volume}.args)
+    (cd "$2" && find . -mindepth 1 -printf '%p %y %m %U\n' | sed -E 's/\.so[.0-9]*/.so/' | sort && cat opt/valkey-operator/{java,large-fleet,mover,volume}.args)
 }
 
 is_like() {
@@ -110,6 +110,8 @@ while [ $# -gt 0 ]; do
 done
 [ ${#emulator[@]} = 0 ] || cp "$(command -v "qemu-$cpu-static")" "$root/qemu"
 check "it starts with its AOT cache on ${emulator[2]:-this CPU}" starts "${emulator[@]}"
+# The usual entry point follows these words, and the operator ignores its arguments.
+check "it starts with the settings for a large fleet" starts "${emulator[@]}" /opt/java/bin/java @/opt/valkey-operator/large-fleet.args
 check "its mover works on a volume" mover_says Completed '{"volume": {"claimName": "none", "path": "/tmp"}}' "${emulator[@]}"
 check "its volume program starts with its AOT cache" reads_a_volume "${emulator[@]}"
 # Nothing listens in its network. Under qemu, loading the SDK would take long.

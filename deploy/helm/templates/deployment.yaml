@@ -69,6 +69,9 @@ spec:
         - name: operator
           image: {{ quote .Values.image }}
           imagePullPolicy: {{ .Values.imagePullPolicy | default "IfNotPresent" }}
+          {{- if .Values.largeFleet }}
+          command: [/opt/java/bin/java, "@/opt/valkey-operator/large-fleet.args"]
+          {{- end }}
           env:
             - name: RUST_LOG
               value: {{ quote .Values.logLevel }}

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts a separate process and checks its output, its error output and that it exits. */
 class ProcessTest {
 
-    /** The JVM options of the operator's image. */
-    private static final Path OPERATORS_OPTIONS = Path.of("..", "deploy", "image", "jvm.args");
+    /** The folder with the JVM options of the operator's image. */
+    private static final Path OPERATORS_OPTIONS = Path.of("..", "deploy", "image");
 
     @TempDir
     private Path folder = Path.of(".");
@@ -130,7 +130,8 @@ class ProcessTest {
     private Process start(String what, Optional<String> rustLog, boolean outToFile) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + OPERATORS_OPTIONS,
+                "@" + OPERATORS_OPTIONS.resolve("jvm.args"),
+                "@" + OPERATORS_OPTIONS.resolve("small-fleet.args"),
                 "-Xmx192m", // what the limit of its container gives it
                 "-cp",
                 System.getProperty("java.class.path"),

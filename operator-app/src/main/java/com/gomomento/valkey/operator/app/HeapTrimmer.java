@@ -9,6 +9,10 @@ import java.time.Duration;
 final class HeapTrimmer implements Runnable {
 
     private static final Duration EVERY = Duration.ofSeconds(2);
+    /** What is left of the heap without any cluster. It stays as it is, so it needs no room for garbage. */
+    private static final long BASE_BYTES = 10 << 20;
+
+    /** The smallest young generation is part of this. */
     private static final long SLACK_BYTES = 6 << 20;
 
     private long leftBytes;
@@ -30,7 +34,7 @@ final class HeapTrimmer implements Runnable {
 
     /** The time of a collection grows with what is left, and so does the garbage that it frees. */
     private static boolean isDue(long used, long left) {
-        return used > 2 * left + SLACK_BYTES;
+        return used > left + Math.max(0, left - BASE_BYTES) + SLACK_BYTES;
     }
 
     private static long usedBytes() {

@@ -110,6 +110,37 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- The part of "scenarios" that CI has time for: the features that "main" and "tour" leave out. -->
+                <id>features</id>
+                <configuration>
+                  <includes>
+                    <include>**/AdoptionIT.java</include>
+                    <include>**/AutoscalingIT.java</include>
+                    <include>**/BootstrapIT.java</include>
+                    <include>**/CutOffOperatorIT.java</include>
+                    <include>**/ExternalIT.java</include>
+                    <include>**/LogContractIT.java</include>
+                    <include>**/MovingDataIT.java</include>
+                    <include>**/PromisesIT.java</include>
+                    <include>**/RolloutIT.java</include>
+                    <include>**/SecretsIT.java</include>
+                    <include>**/StandaloneIT.java</include>
+                    <include>**/VolumesIT.java</include>
+                  </includes>
+                  <excludedGroups>main,disturbs-operator</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- The part of "disturbances" that CI has time for: clusters of earlier releases keep their pods and keys. -->
+                <id>upgrades</id>
+                <configuration>
+                  <includes>
+                    <include>**/FormatOneIT.java</include>
+                    <include>**/OperatorUpgradeIT.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
                 <id>main</id>
                 <configuration>
                   <groups>main</groups>

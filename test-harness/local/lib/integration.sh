@@ -8,6 +8,8 @@
 #   scenarios     the other scenarios that can run beside each other
 #   disturbances  scenarios that harm the operator, one at a time
 #   outages       scenarios that harm Kubernetes, one at a time
+#   features      the part of scenarios that CI runs
+#   upgrades      the part of disturbances that CI runs
 #
 # Each group gets a fresh instance that belongs to the tests alone, and is ended afterwards, whatever the result.
 

@@ -7,8 +7,8 @@ OLDER_TOURS=("group tour 1.30" "group tour 1.33")
 LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
 SHORT_GROUPS=("group parts" "${OLDER_TOURS[@]}")
 REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}")
-# CI has 45 minutes on two cores. The outages alone would take half of that, because they wait for Kubernetes one at a time.
-CI_GROUPS=("group scenarios" "group disturbances" "group parts" "${OLDER_TOURS[0]}")
+# CI has 45 minutes on two cores, and the long groups alone would take more.
+CI_GROUPS=("group features" "group upgrades" "group parts" "${OLDER_TOURS[0]}")
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
 # "soak" --minutes and --seed.
@@ -36,11 +36,11 @@ command_test() {
     start=$(now_ms)
     case $tier$# in
         main0) run_main ;;
-        ci0) when_compiled run_rest "${CI_GROUPS[@]}" ;;
-        rest0) when_compiled run_rest "${REST_PARTS[@]}" ;;
+        ci0) when_compiled run_rest regressions "${CI_GROUPS[@]}" ;;
+        rest0) when_compiled run_rest sample "${REST_PARTS[@]}" ;;
         all0)
             run_main
-            when_compiled run_rest "${REST_PARTS[@]}"
+            when_compiled run_rest sample "${REST_PARTS[@]}"
             ;;
         it0) when_compiled run_all_groups ;;
         sim0 | api0)
@@ -83,11 +83,11 @@ run_main_scenarios() {
     await_lanes
 }
 
-# run_rest "PART ARGUMENT..."...: with these parts that need a Kubernetes. The simulator only computes, so it takes the time that
-# the others leave.
+# run_rest EXTENT "PART ARGUMENT..."...: with so much of test_sim, and these parts that need a Kubernetes. The simulator only computes,
+# so it takes the time that the others leave.
 run_rest() {
-    start_lane sim at_low_priority run_part sim sample
-    start_lane_with "" others run_rest_on_real_parts "$@"
+    start_lane sim at_low_priority run_part sim "$1"
+    start_lane_with "" others run_rest_on_real_parts "${@:2}"
     await_lanes
 }
 
@@ -134,7 +134,7 @@ run_part() {
     start=$(now_ms)
     say "== test ${name# }"
     "$ROOT/dev" --name "$NAME" test-part "$@" || result=FAILED
-    printf '%-13s %s %8s s\n' "${name# }" $result "$(seconds_since "$start")" >>"$RESULTS"
+    printf '%-15s %s %8s s\n' "${name# }" $result "$(seconds_since "$start")" >>"$RESULTS"
 }
 
 # report_tests START: prints the slowest, flaky and failed tests of those that ran since START, in milliseconds. A report that can't
@@ -160,7 +160,7 @@ command_test_part() {
             maven verify --threads 1C -DexcludedGroups=long
             "$ROOT/test-harness/canary/check.sh"
             ;;
-        sim) "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=long "-Dsim.extent=${1:-all}" surefire:test ;;
+        sim) test_sim "${1:-all}" ;;
         api) "$ROOT/test-harness/api/check.sh" ;;
         image)
             test_image
@@ -194,6 +194,13 @@ test_shell() {
     mapfile -t scripts < <(shell_scripts)
     (cd "$ROOT" && shellcheck --external-sources --check-sourced "${scripts[@]}")
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
+}
+
+# test_sim all|sample|regressions
+test_sim() {
+    local tag=long
+    [ "$1" != regressions ] || tag=regression
+    "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=$tag "-Dsim.extent=$1" surefire:test
 }
 
 # test_mutation: the report is core/target/pit-reports/index.html.

@@ -59,6 +59,7 @@ class SeedsTest {
 
     @Test
     @Tag("long")
+    @Tag("regression")
     void noSeedThatOnceFailedFailsAgain() throws IOException {
         assertThat(failures(keptSeeds())).isEmpty();
     }
@@ -72,6 +73,13 @@ class SeedsTest {
     }
 
     /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. In 518, a server whose pod was gone was taken to have the memory of a spec that had grown since. */
+    @Test
+    @Tag("long")
+    @Tag("regression")
+    void noStandaloneSeedThatOnceFailedFailsAgain() {
+        assertThat(failures(LongStream.of(518, 661), Scenarios::drawStandalone)).isEmpty();
+    }
+
     @Test
     @Tag("long")
     void noneOfTheOtherStandaloneAndExternalSeedsFails() {
@@ -106,6 +114,7 @@ class SeedsTest {
     /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. */
     @Test
     @Tag("long")
+    @Tag("regression")
     void noSeedWithVolumesThatOnceFailedFailsAgain() {
         assertThat(failures(LongStream.of(71, 351, 378, 551), Scenarios::drawVolumes))
                 .isEmpty();
@@ -119,9 +128,15 @@ class SeedsTest {
     }
 
     @Test
+    void noneOfTheFirstSeedsWithRolloutsFails() {
+        assertThat(failures(LongStream.rangeClosed(1, 4), Scenarios::drawRollouts))
+                .isEmpty();
+    }
+
+    @Test
     @Tag("long")
-    void noSeedWithRolloutsFails() {
-        assertThat(failures(LongStream.rangeClosed(1, 40), Scenarios::drawRollouts))
+    void noneOfTheOtherSeedsWithRolloutsFails() {
+        assertThat(failures(LongStream.rangeClosed(5, 40), Scenarios::drawRollouts))
                 .isEmpty();
     }
 

@@ -141,6 +141,8 @@ public final class ServerConfig {
             "cluster-node-timeout", "5000",
             // Live shards go on serving while another one is down.
             "cluster-require-full-coverage", "no",
+            // A server that has crashed would test all its memory with its ports open, which delays the failover.
+            "crash-memcheck-enabled", "no",
             // Otherwise a first sync goes through the disk, which needs room for the whole shard.
             "repl-diskless-load", "on-empty-db"));
 

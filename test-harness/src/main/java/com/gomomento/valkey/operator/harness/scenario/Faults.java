@@ -40,6 +40,11 @@ public final class Faults {
         signal(Signal.KILL, pod);
     }
 
+    /** <em>crash</em>: SIGSEGV to the server in the pod, which writes a report and then ends. */
+    public void crash(Pod pod) {
+        signal(Signal.SEGV, pod);
+    }
+
     /** Kills servers so that none acts on the end of another. A replica is promoted sooner than a second signal is sent. */
     public void killTogether(List<Pod> pods) {
         pods.forEach(this::freeze);

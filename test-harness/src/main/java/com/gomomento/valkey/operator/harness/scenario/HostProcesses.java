@@ -22,6 +22,8 @@ public final class HostProcesses {
     public enum Signal {
         /** End it without a chance to clean up. */
         KILL,
+        /** Crash it, as a bug would. */
+        SEGV,
         /** Ask it to end. */
         TERM,
         /** Freeze it. */

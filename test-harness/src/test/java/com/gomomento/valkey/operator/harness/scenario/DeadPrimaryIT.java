@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,34 @@ class DeadPrimaryIT {
         assertThat(cluster.view(replica).clusterInfo())
                 .as("no server has called another one failed")
                 .doesNotContainKey("cluster_stats_messages_fail_received");
+    }
+
+    /** The memory test takes seconds for each gigabyte, and the primary's ports stay open meanwhile. */
+    @ParameterizedTest(name = "server {0}")
+    @EachServerVersion
+    void aServerThatCrashesWritesItsReportAndTestsNoMemory(String version, Scenario scenario) {
+        ValkeyClusterHandle cluster = scenario.handle("shop")
+                .create(Manifests.cluster(scenario.config("own", scenario.image(version), Map.of()), 1, 0));
+        scenario.check(cluster).settled(LIMIT);
+        Pod primary = cluster.member(0, true);
+        // The operator would delete the pod, and its log with it.
+        cluster.patch(Map.of("paused", true));
+        cluster.awaitMessage("paused", LIMIT);
+
+        scenario.faults().crash(primary);
+
+        String log = Patience.untilFound(
+                LIMIT,
+                "the end of the report",
+                () -> Optional.of(scenario.bench()
+                                .kubectl()
+                                .run(
+                                        "-n",
+                                        scenario.namespace(),
+                                        "logs",
+                                        primary.getMetadata().getName()))
+                        .filter(text -> text.contains("BUG REPORT END")));
+        assertThat(log).contains("STACK TRACE").doesNotContain("MEMORY TEST");
     }
 
     /** With one shard, no vote would stop a wrong promotion. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps utilization and the autoscaled size in statuses. */
 public final class KubernetesLoadPort implements LoadPort {
@@ -54,7 +55,8 @@ public final class KubernetesLoadPort implements LoadPort {
     private final Mirror mirror;
     private final Observer observer;
     private final EventWriter events;
-    private volatile long dropFromNanos = System.nanoTime();
+    /** When a drop has failed in each namespace, in nanoseconds. A policy of one namespace must not hold up the others. */
+    private final Map<String, Long> failedDrops = new ConcurrentHashMap<>();
 
     public KubernetesLoadPort(ApiServer api, Mirror mirror, Observer observer, EventWriter events) {
         this.api = api;
@@ -84,9 +86,7 @@ public final class KubernetesLoadPort implements LoadPort {
                 Thread.sleep(PAUSE);
             }
             Answer answer = turns.take(
-                            key.namespace(),
-                            LoadLoop.EVERY,
-                            () -> write(ResourceKind.NODE.path(Names.member(key, node)), utilization))
+                            key.namespace(), LoadLoop.EVERY, () -> write(Names.member(key, node), utilization))
                     .orElseGet(() ->
                             new Answer.NotSent("not sent, because other samples are still waiting for the API server"));
             return answer instanceof Answer.Reply reply && reply.notFound()
@@ -99,11 +99,12 @@ public final class KubernetesLoadPort implements LoadPort {
         }
     }
 
-    private Answer write(String path, Utilization utilization) {
+    private Answer write(ObjectName node, Utilization utilization) {
+        String path = ResourceKind.NODE.path(node);
         Answer answer =
                 api.merge(path + "/status" + MANAGER, Map.of("status", ResourceEncoder.utilization(utilization)));
         if (answer instanceof Answer.Reply reply && reply.body().hasManagedFields()) {
-            dropManagedFields(path);
+            dropManagedFields(node.namespace(), path);
         }
         return answer;
     }
@@ -112,15 +113,16 @@ public final class KubernetesLoadPort implements LoadPort {
      * They are half of a ValkeyNode's size, and half of the API server's work for a sample. Once they are empty, it keeps none until somebody
      * uses server-side apply (docs/adr/0047-large-fleets.md). Neither a creation nor a write of the status can empty them.
      */
-    private void dropManagedFields(String path) {
-        if (System.nanoTime() - dropFromNanos < 0) {
+    private void dropManagedFields(String namespace, String path) {
+        failedDrops.values().removeIf(at -> System.nanoTime() - at > AFTER_FAILED_DROP.toNanos());
+        if (failedDrops.containsKey(namespace)) {
             return;
         }
         Answer answer = api.merge(path + MANAGER, Map.of("metadata", Map.of("managedFields", List.of(Map.of()))));
         if (!(answer instanceof Answer.Reply reply
                 && (reply.successful() || reply.notFound())
                 && !reply.body().hasManagedFields())) {
-            dropFromNanos = System.nanoTime() + AFTER_FAILED_DROP.toNanos();
+            failedDrops.put(namespace, System.nanoTime());
         }
     }
 

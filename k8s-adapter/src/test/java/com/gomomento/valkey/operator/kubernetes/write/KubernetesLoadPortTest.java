@@ -32,12 +32,13 @@ class KubernetesLoadPortTest {
                 });
                 Fabric8KubernetesPort port =
                         Fabric8KubernetesPort.connect(server.config(), _ -> {}, Clock.systemUTC())) {
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < 6; i++) {
                 Utilization sample = new Utilization(i, OptionalDouble.empty(), 1, 0, 0, 0, 0, 0, Instant.EPOCH);
-                assertThat(port.load().publish(new ClusterKey("shop", "cache"), new NodeName("cache-00001"), sample))
+                assertThat(port.load()
+                                .publish(new ClusterKey("team-" + i % 2, "cache"), new NodeName("cache-00001"), sample))
                         .isEqualTo(new ActionResult.Applied());
             }
         }
-        assertThat(drops).hasValue(1);
+        assertThat(drops).as("one attempt in each namespace").hasValue(2);
     }
 }

@@ -50,7 +50,6 @@ class Server:
     died_at: float | None = None
     promoted_at: float | None = None
     asked_at: float = 0
-    held_at: float = 0
     bus: Bus = field(init=False)
 
     def __post_init__(self) -> None:
@@ -112,6 +111,8 @@ class Client:
     server: Server
     bus: bool
     received: bytes = b""
+    opened_at: float = field(default_factory=time.monotonic)
+    has_asked: bool = False
 
 
 def parse(data: bytes) -> tuple[list[list[str]], bytes]:
@@ -188,6 +189,11 @@ class Servers:
                 self.drop(client)
             return now
 
+    def held(self) -> dict[Server, float]:
+        """Since when the operator holds a connection to each server: one that is silent, or has done nothing but log in."""
+        with self.lock:
+            return {client.server: client.opened_at for client in self.clients.values() if not client.bus and not client.has_asked}
+
     def drop(self, client: Client) -> None:
         del self.clients[client.socket.fileno()]
         client.socket.close()
@@ -228,8 +234,7 @@ class Servers:
                 client.socket.sendall(b"RCmb".ljust(40, b"\0") + client.server.id.encode())
             else:
                 commands, client.received = parse(client.received + data)
-                if [command[0] for command in commands] == ["AUTH", "CLIENT"]:  # So begins the connection that the operator holds.
-                    client.server.held_at = time.monotonic()
+                client.has_asked |= any(command[0] not in ("AUTH", "CLIENT", "PING") for command in commands)
                 client.socket.sendall(b"".join(self.answer(client.server, command) for command in commands))
         except BlockingIOError:
             pass

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 /**
@@ -32,6 +33,9 @@ public final class JsonReader implements AutoCloseable {
     private static final int MOST_NAMED = 16;
     private static final int LONGEST_NAME = 320;
     private static final int LONGEST_SHARED_NAME = 64;
+
+    /** Without it, {@link String#intern} takes a quarter of the time of reading. */
+    private static final AtomicReferenceArray<String> RECENT_NAMES = new AtomicReferenceArray<>(4096);
 
     /** Jackson's table of names would keep whatever names it has met, and its limits would end the whole answer. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -231,7 +235,16 @@ public final class JsonReader implements AutoCloseable {
     /** Thousands of objects have the same few names. */
     private String name() throws IOException {
         String name = parser.currentName();
-        return name.length() <= LONGEST_SHARED_NAME ? name.intern() : name;
+        if (name.length() > LONGEST_SHARED_NAME) {
+            return name;
+        }
+        int place = Math.floorMod(name.hashCode(), RECENT_NAMES.length());
+        String shared = RECENT_NAMES.get(place);
+        if (!name.equals(shared)) {
+            shared = name.intern();
+            RECENT_NAMES.set(place, shared);
+        }
+        return shared;
     }
 
     private String charge(String text, int overhead) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -50,9 +51,15 @@ public final class Lifelines implements AutoCloseable {
 
     private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
+    private final LongFunction<Duration> untilLogin;
     private boolean closed;
 
     public Lifelines(BiConsumer<ClusterKey, Runnable> onHangUp) {
+        this(onHangUp, new LoginPace(System.nanoTime(), PING)::delay);
+    }
+
+    Lifelines(BiConsumer<ClusterKey, Runnable> onHangUp, LongFunction<Duration> untilLogin) {
+        this.untilLogin = untilLogin;
         this.onHangUp = onHangUp;
     }
 
@@ -121,7 +128,7 @@ public final class Lifelines implements AutoCloseable {
         }
     }
 
-    private static final class Line {
+    private final class Line {
         private volatile Target target;
         private final CountDownLatch tried = new CountDownLatch(1);
         private final Thread thread;
@@ -181,6 +188,13 @@ public final class Lifelines implements AutoCloseable {
                     return false;
                 }
                 mine.dial(CONNECT);
+                Duration delay = untilLogin.apply(System.nanoTime());
+                if (delay.isPositive()) {
+                    tried.countDown();
+                    if (endsWithin(mine, delay)) {
+                        return true;
+                    }
+                }
                 mine.waitAtMost(PING);
                 // Logs in, so that administrators see whose connection this is. A line works without that, too.
                 if (Identity.doubt(server, CONNECT).isEmpty()) {
@@ -190,6 +204,15 @@ public final class Lifelines implements AutoCloseable {
                 return awaitEnd(mine);
             } catch (IOException e) {
                 tried.countDown();
+                return false;
+            }
+        }
+
+        private static boolean endsWithin(RespSocket line, Duration limit) throws IOException {
+            line.waitAtMost(limit);
+            try {
+                return line.channel().getInputStream().read() < 0;
+            } catch (SocketTimeoutException e) {
                 return false;
             }
         }

@@ -85,8 +85,11 @@ public final class Main {
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
-        GlideValkeyPort valkey =
-                new GlideValkeyPort(GlideValkeyPort.Settings.DEFAULT, Clock.systemUTC(), Fleet::onHangUp);
+        Starts starts = new Starts();
+        GlideValkeyPort valkey = new GlideValkeyPort(
+                GlideValkeyPort.Settings.DEFAULT,
+                Clock.systemUTC(),
+                (key, work) -> starts.giveWayTo(() -> Fleet.onHangUp(key, work)));
         Optional<Metrics> metrics = config.metricsPort().map(Main::serveMetrics);
         MemoryWatch memory = new MemoryWatch(kubernetes::memoryUsed, MemoryWatch::heapUsed);
         metrics.ifPresent(kept -> kept.watch(memory));
@@ -97,6 +100,7 @@ public final class Main {
                 metrics.map(counting -> counting.counted(loop)).orElse(loop::step),
                 loop::protect,
                 key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
+                starts,
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
         config.watchNamespace().ifPresent(kubernetes::restrictTo);

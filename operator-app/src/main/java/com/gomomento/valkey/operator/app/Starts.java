@@ -21,6 +21,7 @@ final class Starts {
 
     private final SequencedSet<Supplier<CompletableFuture<Void>>> waiting = new LinkedHashSet<>();
     private int running;
+    private int failovers;
 
     /** Runs a start when its turn comes. What it returns completes when its first step has ended. */
     synchronized void add(Supplier<CompletableFuture<Void>> start) {
@@ -40,13 +41,31 @@ final class Starts {
         return waiting.size() > CROWD;
     }
 
+    /**
+     * Runs a failover, and meanwhile only one start at a time. More would fill the processors, and the failover's evidence would be too old
+     * each time that it is complete. One goes on, so that a server that keeps ending connections can't hold up other clusters for ever.
+     */
+    void giveWayTo(Runnable failover) {
+        countFailovers(1);
+        try {
+            failover.run();
+        } finally {
+            countFailovers(-1);
+        }
+    }
+
+    private synchronized void countFailovers(int more) {
+        failovers += more;
+        next();
+    }
+
     /** Forgets all that wait. */
     synchronized void clear() {
         waiting.clear();
     }
 
     private synchronized void next() {
-        while (running < AT_ONCE && !waiting.isEmpty()) {
+        while (running < (failovers == 0 ? AT_ONCE : 1) && !waiting.isEmpty()) {
             running++;
             var _ = waiting.removeFirst()
                     .get()

@@ -40,6 +40,24 @@ class StartsTest {
         assertThat(order).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 11, 8, 9, 10);
     }
 
+    @Test
+    void oneStartGoesOnBesideAFailoverAndTheOthersFollowIt() {
+        AtomicInteger started = new AtomicInteger();
+        Starts starts = new Starts();
+
+        synchronized (starts) {
+            starts.giveWayTo(() -> {
+                IntStream.range(0, 3)
+                        .forEach(number -> starts.add(() -> {
+                            started.addAndGet(1 << number);
+                            return new CompletableFuture<>();
+                        }));
+                assertThat(started).hasValue(0b001);
+            });
+            assertThat(started).hasValue(0b111);
+        }
+    }
+
     /** On a busy machine, a start may get its thread only after its time is up. */
     @Test
     void aStartWhoseTimeIsUpStillRuns() throws InterruptedException {

@@ -27,6 +27,9 @@ public final class Failovers implements FailoverPort {
     /** A port of a living Kubernetes node answers within a millisecond. */
     private static final Duration PORT = Duration.ofMillis(100);
 
+    /** Each port has its own limit, so this passes only if the operator itself is held up. That must not make a port look silent. */
+    private static final Duration ALL_PORTS = Duration.ofSeconds(1);
+
     /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
     private static final Duration QUESTION = Duration.ofMillis(150);
 
@@ -49,8 +52,8 @@ public final class Failovers implements FailoverPort {
 
     @Override
     public SortedMap<NodeName, Listening> listening(List<Target> servers) {
-        SortedMap<NodeName, Listening> ports = fanOut.byName(
-                servers, PORT.multipliedBy(3), server -> Optional.of(SocketProbe.listening(server, PORT)));
+        SortedMap<NodeName, Listening> ports =
+                fanOut.byName(servers, ALL_PORTS, server -> Optional.of(SocketProbe.listening(server, PORT)));
         servers.forEach(server -> ports.putIfAbsent(server.name(), Listening.SILENT));
         return ports;
     }

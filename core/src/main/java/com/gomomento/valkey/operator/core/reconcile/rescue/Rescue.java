@@ -63,18 +63,8 @@ final class Rescue implements FailoverPort.HangUp {
         Listening ports = port.listening(context.targets(Set.of(name))).getOrDefault(name, Listening.SILENT);
         Evidence.Sign sign = new Evidence.HungUp(begunAt, triedAt, ports);
         return switch (Judge.ofSign(sign).orElseGet(() -> judge(sign))) {
-            case Verdict.Leave(String why) -> {
-                context.tell(
-                        Journal.Level.DEBUG,
-                        ActionJournal.FAILOVER,
-                        "connection to primary ended, nothing more to do",
-                        "node",
-                        name.value(),
-                        "reason",
-                        why);
-                yield Optional.empty();
-            }
-            case Verdict.LookAgain _ -> again(SOON);
+            case Verdict.Leave(String why) -> leave(why);
+            case Verdict.LookAgain(String why) -> again(SOON).or(() -> leave(why));
             case Verdict.Promote promote -> {
                 if (!orderedAt.plus(PATIENCE).isAfter(context.now())) {
                     order(promote.failover());
@@ -82,6 +72,18 @@ final class Rescue implements FailoverPort.HangUp {
                 yield again(ELECTION);
             }
         };
+    }
+
+    private Optional<Duration> leave(String why) {
+        context.tell(
+                Journal.Level.DEBUG,
+                ActionJournal.FAILOVER,
+                "connection to primary ended, nothing more to do",
+                "node",
+                name.value(),
+                "reason",
+                why);
+        return Optional.empty();
     }
 
     /**

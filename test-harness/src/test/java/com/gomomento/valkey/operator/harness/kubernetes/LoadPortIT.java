@@ -54,7 +54,8 @@ class LoadPortIT extends SharedBed {
     void theFirstSampleEndsTheManagedFieldsOfAValkeyNode() throws InterruptedException {
         TestCluster cluster = bed.cluster(port, "lean");
         cluster.run(cluster.member("0000a"));
-        var node = bed.custom(ValkeyKind.NODE)
+        var node = bed.admin()
+                .genericKubernetesResources("valkey.gomomento.com/v1alpha1", "ValkeyNode")
                 .inNamespace(bed.namespace())
                 .withName(cluster.name("0000a").value());
         var before = node.get().getMetadata();

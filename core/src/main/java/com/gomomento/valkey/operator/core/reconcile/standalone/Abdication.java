@@ -35,8 +35,12 @@ final class Abdication {
         this.clock = clock;
     }
 
-    /** Returns {@code Applied} only if the primary will never take a write again. */
-    ActionResult run() {
+    /** Takes the latest answers of both. Returns {@code Applied} only if the primary will never take a write again. */
+    ActionResult run(StandaloneReport.Answer leader, StandaloneReport.Answer replica) {
+        if (!leader.stopping() && replica.offset().compareTo(leader.offset()) < 0) {
+            // After a full sync, a primary sends nothing for up to a second. Clients need not wait during that time.
+            var _ = catchesUp(leader);
+        }
         ActionResult paused = primary.pause(PAUSE);
         if (!(paused instanceof ActionResult.Applied)) {
             return paused;

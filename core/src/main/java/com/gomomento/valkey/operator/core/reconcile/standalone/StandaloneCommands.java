@@ -102,7 +102,13 @@ final class StandaloneCommands {
             if (!isPrimary(action.primary())) {
                 return new ActionResult.AlreadyDone();
             }
-            ActionResult ended = new Abdication(primary, heir, clock).run();
+            Lineage lineage = known.lineage();
+            Optional<StandaloneServer> replica = lineage.server(action.nodeId());
+            if (replica.isEmpty()) {
+                return new ActionResult.AlreadyDone();
+            }
+            ActionResult ended = new Abdication(primary, heir, clock)
+                    .run(lineage.primary().orElseThrow().answer(), replica.get().answer());
             return ended instanceof ActionResult.Applied ? promote(heir, target, action) : ended;
         }
     }

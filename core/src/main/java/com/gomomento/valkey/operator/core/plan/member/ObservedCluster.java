@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The cluster as it was just observed: its members, and what their servers believe of each other. Nothing here depends on the
@@ -42,7 +44,7 @@ import java.util.TreeSet;
  * @param ownerless the disowned slots, if they have been so for 20 s: then they have no owner
  * @param believedOwners every node id to which some view gives slots, with all the slots that any view gives it
  * @param silentOwners nodes that don't answer and to which views give slots
- * @param followed node ids that some live member follows, in its own view
+ * @param followers the live members that follow each node id, in their own view
  * @param moving node ids of both ends of every active slot migration and of every open slot
  * @param servedSlots slots that live owners say they serve
  * @param free slots to which no view gives an owner
@@ -65,7 +67,7 @@ public record ObservedCluster(
         SlotSet ownerless,
         SortedMap<NodeId, SlotSet> believedOwners,
         SilentOwners silentOwners,
-        Set<NodeId> followed,
+        SortedMap<NodeId, List<Member>> followers,
         Set<NodeId> moving,
         SlotSet servedSlots,
         SlotSet free,
@@ -108,7 +110,7 @@ public record ObservedCluster(
                 ownerless,
                 believedOwners,
                 new SilentOwners(views, answers),
-                followed(live),
+                followers(live),
                 moving(live),
                 SlotSet.union(live.stream()
                         .filter(Member::ownsSlots)
@@ -130,10 +132,22 @@ public record ObservedCluster(
                 .isPresent();
     }
 
-    private static Set<NodeId> followed(List<Member> live) {
-        Set<NodeId> followed = new TreeSet<>();
-        live.forEach(member -> member.follows().ifPresent(followed::add));
-        return Collections.unmodifiableSet(followed);
+    private static SortedMap<NodeId, List<Member>> followers(List<Member> live) {
+        SortedMap<NodeId, List<Member>> followers = live.stream()
+                .filter(member -> member.follows().isPresent())
+                .collect(Collectors.groupingBy(
+                        member -> member.follows().orElseThrow(), TreeMap::new, Collectors.toUnmodifiableList()));
+        return Collections.unmodifiableSortedMap(followers);
+    }
+
+    /** Returns the node ids that some live member follows. */
+    public Set<NodeId> followed() {
+        return followers.keySet();
+    }
+
+    /** Returns the live members that follow this live one, by name. */
+    public List<Member> followersOf(Member primary) {
+        return followers.getOrDefault(primary.liveId(), List.of());
     }
 
     private static Set<NodeId> moving(List<Member> live) {

@@ -117,7 +117,7 @@ public final class FailedHandovers {
     }
 
     private static Stream<Member> replicas(Member primary, Situation situation) {
-        return situation.live().stream().filter(member -> member.follows().equals(primary.nodeId()));
+        return situation.cluster().followersOf(primary).stream();
     }
 
     /** Returns a key for what may decide whether a planned failover succeeds: the replicas, the spec, and whether clients write much. */

@@ -13,7 +13,6 @@ public final class MisplacedPrimaries {
     static List<Member> of(ObservedCluster cluster, int shards) {
         return cluster.live().stream()
                 .filter(member -> member.ownsSlots()
-                        && cluster.followed().contains(member.liveId())
                         && !led(member, cluster, shards).isEmpty()
                         && cluster.members().values().stream()
                                 .anyMatch(other -> other.shard().equals(member.shard())
@@ -24,9 +23,8 @@ public final class MisplacedPrimaries {
 
     /** Returns the members that follow {@code lead} but were made for another shard, which has no owner of its own. */
     public static List<Member> led(Member lead, ObservedCluster cluster, int shards) {
-        return cluster.live().stream()
-                .filter(member -> member.follows().equals(lead.nodeId())
-                        && !member.shard().equals(lead.shard())
+        return cluster.followersOf(lead).stream()
+                .filter(member -> !member.shard().equals(lead.shard())
                         && member.shard().index() < shards
                         && cluster.members().values().stream()
                                 .noneMatch(other ->

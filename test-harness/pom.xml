@@ -110,7 +110,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- The part of "scenarios" that CI has time for: the features that "main" and "tour" leave out. -->
+                <!-- The part of "scenarios" that CI has time for: most of the features that "main" and "tour" leave out. -->
                 <id>features</id>
                 <configuration>
                   <includes>

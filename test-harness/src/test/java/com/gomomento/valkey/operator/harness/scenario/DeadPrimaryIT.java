@@ -66,8 +66,8 @@ class DeadPrimaryIT {
         scenario.check(cluster).settled(LIMIT);
         Pod primary = cluster.member(0, true);
         // The operator would delete the pod, and its log with it.
-        cluster.patch(Map.of("paused", true));
-        cluster.awaitMessage("paused", LIMIT);
+        long generation = cluster.patch(Map.of("paused", true));
+        Patience.until(LIMIT, "the pause to be seen", () -> cluster.view().observedGeneration() == generation);
 
         scenario.faults().crash(primary);
 

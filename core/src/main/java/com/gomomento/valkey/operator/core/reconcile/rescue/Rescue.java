@@ -69,7 +69,7 @@ final class Rescue implements FailoverPort.HangUp {
                 if (!orderedAt.plus(PATIENCE).isAfter(context.now())) {
                     order(promote.failover());
                 }
-                yield again(ELECTION);
+                yield again(ELECTION).or(() -> leave(promote.failover().node() + " has not been elected"));
             }
         };
     }

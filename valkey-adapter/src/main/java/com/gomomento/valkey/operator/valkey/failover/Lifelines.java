@@ -191,7 +191,7 @@ public final class Lifelines implements AutoCloseable {
                 Duration delay = untilLogin.apply(System.nanoTime());
                 if (delay.isPositive()) {
                     tried.countDown();
-                    if (endsWithin(mine, delay)) {
+                    if (mine.endsWithin(delay)) {
                         return true;
                     }
                 }
@@ -204,15 +204,6 @@ public final class Lifelines implements AutoCloseable {
                 return awaitEnd(mine);
             } catch (IOException e) {
                 tried.countDown();
-                return false;
-            }
-        }
-
-        private static boolean endsWithin(RespSocket line, Duration limit) throws IOException {
-            line.waitAtMost(limit);
-            try {
-                return line.channel().getInputStream().read() < 0;
-            } catch (SocketTimeoutException e) {
                 return false;
             }
         }

@@ -116,9 +116,18 @@ public final class RespSocket implements AutoCloseable {
     /** Waits for the next byte. Returns true if the server closes the connection instead. A reset does not count, because it may come from the network. */
     public boolean isClosedByServer(Duration limit) {
         try {
-            waitAtMost(limit);
-            return channel.getInputStream().read() < 0;
+            return endsWithin(limit);
         } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Like {@link #isClosedByServer}, but a reset throws. */
+    public boolean endsWithin(Duration limit) throws IOException {
+        waitAtMost(limit);
+        try {
+            return channel.getInputStream().read() < 0;
+        } catch (SocketTimeoutException e) {
             return false;
         }
     }

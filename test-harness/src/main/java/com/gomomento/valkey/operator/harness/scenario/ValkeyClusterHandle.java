@@ -71,6 +71,12 @@ public final class ValkeyClusterHandle {
         return patched.getMetadata().getGeneration();
     }
 
+    /** Sets {@code spec.paused}, and waits until the operator has seen that. */
+    public void pause(Duration limit) {
+        long generation = patch(Map.of("paused", true));
+        Patience.until(limit, "the pause to be seen", () -> view().observedGeneration() == generation);
+    }
+
     /** Sets an annotation on it, which changes no generation. */
     public void annotate(String key, String value) {
         named().patch(MERGE, Serialization.asJson(Map.of("metadata", Map.of("annotations", Map.of(key, value)))));

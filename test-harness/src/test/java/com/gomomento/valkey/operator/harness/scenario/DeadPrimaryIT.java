@@ -66,8 +66,7 @@ class DeadPrimaryIT {
         scenario.check(cluster).settled(LIMIT);
         Pod primary = cluster.member(0, true);
         // The operator would delete the pod, and its log with it.
-        long generation = cluster.patch(Map.of("paused", true));
-        Patience.until(LIMIT, "the pause to be seen", () -> cluster.view().observedGeneration() == generation);
+        cluster.pause(LIMIT);
 
         scenario.faults().crash(primary);
 

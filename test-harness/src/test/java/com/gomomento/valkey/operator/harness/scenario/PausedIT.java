@@ -65,8 +65,7 @@ class PausedIT {
     }
 
     private static void pause(ValkeyClusterHandle cluster) {
-        long generation = cluster.patch(Map.of("paused", true));
-        Patience.until(LIMIT, "the pause to be seen", () -> cluster.view().observedGeneration() == generation);
+        cluster.pause(LIMIT);
         assertThat(cluster.view().message()).contains("nothing is changed while spec.paused is true");
     }
 

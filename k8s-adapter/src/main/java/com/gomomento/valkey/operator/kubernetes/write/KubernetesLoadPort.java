@@ -114,16 +114,21 @@ public final class KubernetesLoadPort implements LoadPort {
      * uses server-side apply (docs/adr/0047-large-fleets.md). Neither a creation nor a write of the status can empty them.
      */
     private void dropManagedFields(String namespace, String path) {
-        failedDrops.values().removeIf(at -> System.nanoTime() - at > AFTER_FAILED_DROP.toNanos());
-        if (failedDrops.containsKey(namespace)) {
+        Long failedAt = failedDrops.get(namespace);
+        if (failedAt != null && isRecent(failedAt)) {
             return;
         }
         Answer answer = api.merge(path + MANAGER, Map.of("metadata", Map.of("managedFields", List.of(Map.of()))));
         if (!(answer instanceof Answer.Reply reply
                 && (reply.successful() || reply.notFound())
                 && !reply.body().hasManagedFields())) {
+            failedDrops.values().removeIf(at -> !isRecent(at));
             failedDrops.put(namespace, System.nanoTime());
         }
+    }
+
+    private static boolean isRecent(long failedAt) {
+        return System.nanoTime() - failedAt <= AFTER_FAILED_DROP.toNanos();
     }
 
     @Override

@@ -5,6 +5,7 @@ INFO and CONFIG GET are those of real servers. The models hold no data, take eve
 from __future__ import annotations
 
 import collections
+import contextlib
 import re
 import secrets
 import select
@@ -179,13 +180,17 @@ class Servers:
         addresses = ", ".join(server.ip for server in servers)
         nft(f"add element ip models {'away' if silently else 'ended'} {{ {addresses} }}")
         with self.lock:
-            now = time.monotonic()
+            # With thousands of connections, this search takes as long as a failover.
             ended = [client for client in self.clients.values() if client.server in servers]
+            now = time.monotonic()
             for server in servers:
                 server.died_at = server.died_at or now
                 server.bus.changed()
                 self.mourning.add(server.bus)
             for client in ended:
+                # Unread bytes would turn the end into a reset. A real server reads them at once, while the models wait for one thread.
+                with contextlib.suppress(OSError):
+                    client.socket.recv(1 << 16, socket.MSG_DONTWAIT)
                 self.drop(client)
             return now
 

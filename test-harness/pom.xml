@@ -57,7 +57,7 @@
               <tempDir>failsafe-${it.execution}</tempDir>
               <!-- The file system's order differs from one checkout to the next, and scenarios share their Kubernetes. -->
               <runOrder>alphabetical</runOrder>
-              <!-- On a busy machine a limit can be missed. A second try that passes is listed as a flake; a bug fails each time. -->
+              <!-- On a busy machine a limit can be missed. A second try that passes is listed as a flake, which may be a race in the operator. -->
               <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
               <properties>
                 <!-- Only classes that say so run beside others: scenarios wait most of their time. -->

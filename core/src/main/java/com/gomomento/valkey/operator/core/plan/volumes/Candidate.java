@@ -1,10 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.model.Term;
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -37,33 +34,11 @@ record Candidate(Volume volume, Optional<Reading> reading, Optional<Position> po
     static Candidate of(Volume volume, Situation situation) {
         Optional<Reading> reading =
                 Readers.current(volume, situation).flatMap(VolumeReader::result).flatMap(Reading::parse);
-        Optional<Position> position =
-                reading.flatMap(Reading::nodes).map(Reading.Nodes::position).or(() -> VolumeNotes.position(volume));
-        return new Candidate(
-                volume,
-                reading,
-                position.map(own ->
-                        routed(situation).map(term -> underRoute(own, term)).orElse(own)));
-    }
-
-    /** Returns the term of the standalone primary that clients were last sent to. */
-    static Optional<Term> routed(Situation situation) {
-        return situation
-                .cluster()
-                .kubernetes()
-                .clientObjects()
-                .slice(ServiceName.PRIMARY)
-                .flatMap(ClientObject.EndpointSlice::term);
-    }
-
-    /** The EndpointSlice is written before any client reaches a standalone primary, and the volume's note only later. */
-    private static Position underRoute(Position noted, Term term) {
-        if (term.primary().equals(noted.id())) {
-            return new Position(noted.id(), Role.PRIMARY, Math.max(term.number(), noted.epoch()), SlotSet.ALL);
-        }
-        return term.number() == noted.epoch()
-                ? new Position(noted.id(), Role.REPLICA, noted.epoch(), noted.slots())
-                : noted;
+        Optional<Position> position = reading.flatMap(Reading::nodes)
+                .map(Reading.Nodes::position)
+                .or(() -> LastRoute.correction(volume, situation))
+                .or(() -> VolumeNotes.position(volume));
+        return new Candidate(volume, reading, position);
     }
 
     /** Returns how much data it has; empty if it was not read. The first primary of a shard to which nobody has written has all of it. */

@@ -42,7 +42,7 @@ final class Promotions {
             return true;
         }
         if (situation.spec().reach().isStandalone()) {
-            Optional<Term> routed = Candidate.routed(situation);
+            Optional<Term> routed = LastRoute.term(situation);
             if (routed.isPresent()) {
                 return !routed.get()
                         .primary()

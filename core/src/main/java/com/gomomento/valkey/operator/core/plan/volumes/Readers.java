@@ -49,6 +49,12 @@ final class Readers {
                         .isEmpty();
     }
 
+    /** True if nothing is known that keeps a volume from being read. */
+    static boolean isOnItsWay(Volume volume, Situation situation) {
+        return isFree(volume, situation)
+                && current(volume, situation).flatMap(VolumeReader::trouble).isEmpty();
+    }
+
     /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods. */
     static void keepFor(List<Candidate> candidates, Situation situation, Draft draft) {
         SortedMap<String, VolumeReader> unneeded =

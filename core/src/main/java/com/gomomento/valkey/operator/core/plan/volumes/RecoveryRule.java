@@ -84,9 +84,9 @@ public final class RecoveryRule implements Rule {
 
     private static boolean awaitsOthers(List<Outage> outages, Skips skips, Situation situation) {
         boolean unread = outages.stream()
-                .filter(outage -> outage.starting().isEmpty()
-                        && outage.best().filter(Candidate::isOfPrimary).isEmpty())
-                .flatMap(outage -> outage.candidates().stream())
+                .filter(outage -> outage.starting().isEmpty())
+                .flatMap(outage ->
+                        outage.candidates().stream().filter(candidate -> isWorthAWait(candidate, outage, situation)))
                 .anyMatch(candidate -> candidate.reading().isEmpty() && !skips.has(candidate.volume()));
         // Clocks may differ, and a wrong clock must not delay anything.
         return unread
@@ -96,6 +96,12 @@ public final class RecoveryRule implements Rule {
                         .filter(begun ->
                                 Duration.between(begun, situation.now()).abs().compareTo(TOGETHER) < 0)
                         .isPresent();
+    }
+
+    /** A takeover goes ahead even if its note can't be written. So a reading that is on its way counts also beside a primary's volume. */
+    private static boolean isWorthAWait(Candidate unread, Outage outage, Situation situation) {
+        return outage.best().filter(Candidate::isOfPrimary).isEmpty()
+                || (!unread.isSuperseded() && Readers.isOnItsWay(unread.volume(), situation));
     }
 
     private static void start(
@@ -146,7 +152,11 @@ public final class RecoveryRule implements Rule {
                 .or(() -> Optional.of("the back-off after its last crash is over")
                         .filter(_ -> NewMembers.mustWait(shard, situation, draft)))
                 .or(() -> Optional.of("no replica tries to reach a dead primary any more")
-                        .filter(_ -> NewMembers.addressIsWatched(situation, draft)));
+                        .filter(_ -> NewMembers.addressIsWatched(situation, draft)))
+                .or(() -> Optional.of("the PersistentVolumeClaims say which was the last primary's")
+                        .filter(_ -> outage.own().stream()
+                                .anyMatch(candidate -> LastRoute.correction(candidate.volume(), situation)
+                                        .isPresent())));
         draft.because(
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume(),

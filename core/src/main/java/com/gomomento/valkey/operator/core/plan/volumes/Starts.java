@@ -58,7 +58,7 @@ final class Starts {
         situation.shards().values().forEach(shard -> addRunning(shard, situation));
         long highest = Math.max(
                 situation.cluster().highestEpoch(),
-                Candidate.routed(situation).map(Term::number).orElse(0L));
+                LastRoute.term(situation).map(Term::number).orElse(0L));
         for (Outage outage : outages) {
             Optional<Start> begun = outage.starting().flatMap(Member::start);
             outage.lastPosition()

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * <p>Action: write them. They say where its server stood, for the day on which the volume can't be read. With {@code whenDeleted: Retain},
  * the cluster owns a volume only until clients can have written to it.
  *
- * <p>Evidence: what its server says about itself.
+ * <p>Evidence: what its server says about itself, or else the {@link LastRoute}.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -64,7 +64,11 @@ public final class VolumeNotesRule implements Rule {
         SortedMap<String, String> notes = new TreeMap<>();
         Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
         user.ifPresent(member -> notes.put(VolumeNotes.MEMBER, member.name().value()));
-        if (user.filter(Member::live).isPresent()) {
+        LastRoute.correction(volume, situation)
+                .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
+        // Until a server that has started on it serves, the volume is that of its earlier server.
+        if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
+                .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);
         } else if (user.isEmpty()
                 && VolumeNotes.standing(volume) != Standing.SKIPPED
@@ -78,14 +82,6 @@ public final class VolumeNotesRule implements Rule {
             Member member, Volume volume, SortedMap<String, String> notes, Situation situation, Draft draft) {
         boolean leads = member.ownsSlots()
                 || situation.shardOf(member).lead().filter(member::is).isPresent();
-        if (Outage.isStarting(member, situation)) {
-            // Until it serves, the volume is what it was. Only the server's id is new.
-            Position before = VolumeNotes.position(volume).orElseGet(() -> position(member, false));
-            notes.put(
-                    VolumeNotes.POSITION,
-                    VolumeNotes.text(new Position(member.liveId(), before.role(), before.epoch(), before.slots())));
-            return;
-        }
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
         notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation.declaration()).outlived(volume));
         notes.put(

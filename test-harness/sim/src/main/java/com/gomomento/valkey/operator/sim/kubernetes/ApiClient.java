@@ -23,6 +23,8 @@ final class ApiClient {
     /** The real adapter gives up a call after this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    private static final Reply DENIED = new Reply.Forbidden("admission webhook denied the request");
+
     private final ApiServer api;
     private final Timeline timeline;
     private final Dice dice;
@@ -96,7 +98,7 @@ final class ApiClient {
     }
 
     Reply writeClaim(ObjectKey key, Function<Claims, Reply> what) {
-        return write(key, () -> what.apply(api.claims));
+        return write(key, () -> weather.refusesClaims() ? DENIED : what.apply(api.claims));
     }
 
     Reply write(ObjectKey key, Supplier<Reply> what) {
@@ -154,7 +156,7 @@ final class ApiClient {
                 yield new Reply.Silence("no answer within 10 s");
             }
             case ERROR_BEFORE -> new Reply.ServerError("etcdserver: leader changed");
-            case REFUSED -> new Reply.Forbidden("admission webhook denied the request");
+            case REFUSED -> DENIED;
             case FINE -> {
                 Reply reply = what.get();
                 pass(Duration.ofMillis(weather.latencyMillis(dice)));

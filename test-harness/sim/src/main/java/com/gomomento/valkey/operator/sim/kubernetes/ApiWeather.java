@@ -16,6 +16,7 @@ public final class ApiWeather {
     private long mostLagMillis = CALM_LAG_MILLIS;
     private int troublePerMille;
     private int refusalPerMille;
+    private boolean claimsRefused;
 
     /** Makes everything work again. */
     public void clear() {
@@ -23,6 +24,7 @@ public final class ApiWeather {
         mostLagMillis = CALM_LAG_MILLIS;
         troublePerMille = 0;
         refusalPerMille = 0;
+        claimsRefused = false;
     }
 
     /** Delays calls by up to {@code latencyMillis} each way, and watches by up to {@code lagMillis}. */
@@ -39,6 +41,15 @@ public final class ApiWeather {
     /** Refuses this share of writes. */
     public void refuse(int perMille) {
         refusalPerMille = perMille;
+    }
+
+    /** Refuses every change of a PersistentVolumeClaim, as a webhook does that is down. */
+    public void refuseClaims() {
+        claimsRefused = true;
+    }
+
+    boolean refusesClaims() {
+        return claimsRefused;
     }
 
     long latencyMillis(Dice dice) {

@@ -81,12 +81,17 @@ public final class RetireRule implements Rule {
     }
 
     /**
-     * True if a running pod is not the one that its ValkeyNode names, and holds nothing. Two operators have created, removed and
-     * created it. It never becomes a member.
+     * True if a pod is not the one that its ValkeyNode names, and holds nothing. Two operators have created, removed and
+     * created it. It never becomes a member, and it never starts if its claim has gone with the first pod.
      */
     private static boolean impostor(Member member, Situation situation) {
-        return member.report() instanceof Reachable answer
-                && answer.self().slots().isEmpty()
+        if (!(member.report() instanceof Reachable answer)) {
+            return member.pod()
+                    .flatMap(PodView::trouble)
+                    .filter(PodView.Unschedulable.class::isInstance)
+                    .isPresent();
+        }
+        return answer.self().slots().isEmpty()
                 && situation.believedSlots(answer.id()).isEmpty()
                 && !situation.followed().contains(answer.id());
     }

@@ -111,12 +111,12 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. */
+    /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. In 408 two operators left a pod whose claim did not exist. */
     @Test
     @Tag("long")
     @Tag("regression")
     void noSeedWithVolumesThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(71, 351, 378, 551), Scenarios::drawVolumes))
+        assertThat(failures(LongStream.of(71, 351, 378, 408, 551), Scenarios::drawVolumes))
                 .isEmpty();
     }
 

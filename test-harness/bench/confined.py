@@ -23,6 +23,13 @@ DIRECTIVES = {"save": '""', "cluster-enabled": "yes", "cluster-require-full-cove
               "maxmemory-policy": "allkeys-lru"}
 
 
+def given_directives(usage: str | None) -> dict[str, str]:
+    """Returns the arguments, each of which must be DIRECTIVE=VALUE."""
+    if not all("=" in argument for argument in sys.argv[1:]):
+        sys.exit(usage)
+    return dict(argument.split("=", 1) for argument in sys.argv[1:])
+
+
 def load(*arguments: object) -> subprocess.Popen[bytes]:
     return subprocess.Popen(ground.tool("valkey-benchmark") + ["-h", PRIMARY, *map(str, arguments)],
                             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)

@@ -64,15 +64,15 @@ public final class VolumeNotesRule implements Rule {
         SortedMap<String, String> notes = new TreeMap<>();
         Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
         user.ifPresent(member -> notes.put(VolumeNotes.MEMBER, member.name().value()));
-        LastRoute.correction(volume, situation)
-                .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
         // Until a server that has started on it serves, the volume is that of its earlier server.
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);
-        } else if (user.isEmpty()
-                && VolumeNotes.standing(volume) != Standing.SKIPPED
-                && isOutranked(volume, situation)) {
+            return notes;
+        }
+        LastRoute.correction(volume, situation)
+                .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
+        if (user.isEmpty() && VolumeNotes.standing(volume) != Standing.SKIPPED && isOutranked(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }
         return notes;

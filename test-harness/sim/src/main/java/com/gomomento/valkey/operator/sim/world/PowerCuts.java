@@ -89,13 +89,18 @@ final class PowerCuts {
         }
     }
 
-    private void killPrimary(Dice dice) {
-        List<Machines.Container> primaries = world.machines().containers().stream()
+    /** Returns the containers whose servers own slots. */
+    static List<Machines.Container> primaries(World world) {
+        return world.machines().containers().stream()
                 .filter(container -> world.network()
                         .at(container.ip())
                         .filter(server -> !server.ownSlots().isEmpty())
                         .isPresent())
                 .toList();
+    }
+
+    private void killPrimary(Dice dice) {
+        List<Machines.Container> primaries = primaries(world);
         if (!primaries.isEmpty()) {
             Machines.Container victim = dice.pick(primaries);
             world.trace().tell("fault", "KILL_SERVER " + victim.pod().name());

@@ -138,13 +138,7 @@ class InterruptedRecoveryTest {
         }
 
         private Machines.Container primary() {
-            return world.machines().containers().stream()
-                    .filter(container -> world.network()
-                            .at(container.ip())
-                            .filter(server -> !server.ownSlots().isEmpty())
-                            .isPresent())
-                    .findFirst()
-                    .orElseThrow();
+            return PowerCuts.primaries(world).getFirst();
         }
 
         private void kill(List<Machines.Container> victims) {

@@ -90,6 +90,13 @@ def busy_seconds(pid: int) -> float:
         return sum(int(field) for field in stat.read().rsplit(")", 1)[1].split()[11:13]) / os.sysconf("SC_CLK_TCK")
 
 
+def started_at(pid: int) -> float:
+    """When a process began, on the clock of time.monotonic."""
+    with open(f"/proc/{pid}/stat") as stat:
+        since_boot = int(stat.read().rsplit(")", 1)[1].split()[19]) / os.sysconf("SC_CLK_TCK")
+    return time.monotonic() - time.clock_gettime(time.CLOCK_BOOTTIME) + since_boot
+
+
 def commands(pod: dict) -> collections.Counter[str]:
     """How often each command ran on a pod's server, without those of replication."""
     counts = collections.Counter[str]()

@@ -66,14 +66,14 @@ class Kubelets:
 
     def __init__(self, api: Api, servers: Servers, count: int, real_status: Json) -> None:
         self.api, self.servers, self.real_status = api, servers, real_status
-        self.names = [f"model-{number}" for number in range(count)]
-        self.alive = set(self.names)
+        self.zones = {f"model-{number}": f"zone-{'abc'[number % 3]}" for number in range(count)}
+        self.alive = set(self.zones)
         self.running: dict[str, tuple[Json, Server]] = {}
         self.handled: set[tuple[str, str]] = set()
         self.work = concurrent.futures.ThreadPoolExecutor(4)
-        for number, name in enumerate(self.names):
-            self.register(name, f"zone-{'abc'[number % 3]}")
-        threading.Thread(target=self.renew, daemon=True).start()
+        for name, zone in self.zones.items():
+            self.register(name, zone)
+            threading.Thread(target=self.renew, args=(name,), daemon=True).start()
         threading.Thread(target=self.follow, daemon=True).start()
 
     def register(self, name: str, zone: str) -> None:
@@ -86,9 +86,10 @@ class Kubelets:
                 {"type": "Ready", "status": "True", "lastHeartbeatTime": now(), "lastTransitionTime": now()}]}})
         self.api.call("POST", LEASES, {"metadata": {"name": name}, "spec": {"holderIdentity": name, "renewTime": now(".000000")}})
 
-    def renew(self) -> None:
+    def renew(self, name: str) -> None:
+        """Each Kubernetes node renews its own lease. One after the other, the last ones would expire behind a slow API server."""
         while True:
-            for name in sorted(self.alive):
+            if name in self.alive:
                 self.api.call("PATCH", f"{LEASES}/{name}", {"spec": {"renewTime": now(".000000")}})
             time.sleep(RENEW_SECONDS)
 

@@ -117,7 +117,7 @@ class Kubelets:
         files = self.api.call("GET", f"/api/v1/namespaces/{pod['namespace']}/secrets/{pod['cluster']}-access")["data"]
         server = self.servers.start(*(base64.b64decode(files[name]).decode() for name in ("users.acl", "replication.conf")))
         self.running[pod["uid"]] = pod, server
-        status = self.real_status | {"podIP": server.ip, "podIPs": [{"ip": server.ip}], "startTime": now()}
+        status: Json = self.real_status | {"podIP": server.ip, "podIPs": [{"ip": server.ip}], "startTime": now()}
         # With the size of the real pod, the operator would wait for a resize.
         size = {"resources": pod["resources"], "allocatedResources": pod["resources"]["requests"]}
         status["containerStatuses"] = [container | size for container in status["containerStatuses"]]

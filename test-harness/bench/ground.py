@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 
+UTIME, STIME, STARTTIME = 14, 15, 22
 KUBECTL = [os.path.join(os.environ["VALKEY_OPERATOR_IT_BIN_DIR"], "kubectl"),
            "--kubeconfig", os.environ["VALKEY_OPERATOR_IT_KUBECONFIG"]]
 REPOSITORY = os.environ["VALKEY_OPERATOR_IT_REPOSITORY"]
@@ -84,17 +85,21 @@ def rss(pid):
         return next(int(line.split()[1]) for line in status if line.startswith("VmRSS")) / 1024
 
 
+def stat_seconds(pid: int, *fields: int) -> float:
+    """The sum of these times of a process, numbered as in proc_pid_stat(5)."""
+    with open(f"/proc/{pid}/stat") as stat:
+        from_third = stat.read().rsplit(")", 1)[1].split()
+    return sum(int(from_third[field - 3]) for field in fields) / os.sysconf("SC_CLK_TCK")
+
+
 def busy_seconds(pid: int) -> float:
     """Processor time of a process."""
-    with open(f"/proc/{pid}/stat") as stat:
-        return sum(int(field) for field in stat.read().rsplit(")", 1)[1].split()[11:13]) / os.sysconf("SC_CLK_TCK")
+    return stat_seconds(pid, UTIME, STIME)
 
 
 def started_at(pid: int) -> float:
     """When a process began, on the clock of time.monotonic."""
-    with open(f"/proc/{pid}/stat") as stat:
-        since_boot = int(stat.read().rsplit(")", 1)[1].split()[19]) / os.sysconf("SC_CLK_TCK")
-    return time.monotonic() - time.clock_gettime(time.CLOCK_BOOTTIME) + since_boot
+    return time.monotonic() - time.clock_gettime(time.CLOCK_BOOTTIME) + stat_seconds(pid, STARTTIME)
 
 
 def commands(pod: dict) -> collections.Counter[str]:

@@ -88,9 +88,8 @@ class Kubelets:
 
     def renew(self, name: str) -> None:
         """Each Kubernetes node renews its own lease. One after the other, the last ones would expire behind a slow API server."""
-        while True:
-            if name in self.alive:
-                self.api.call("PATCH", f"{LEASES}/{name}", {"spec": {"renewTime": now(".000000")}})
+        while name in self.alive:
+            self.api.call("PATCH", f"{LEASES}/{name}", {"spec": {"renewTime": now(".000000")}})
             time.sleep(RENEW_SECONDS)
 
     def follow(self) -> None:

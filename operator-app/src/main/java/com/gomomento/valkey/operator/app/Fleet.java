@@ -93,8 +93,8 @@ final class Fleet implements AutoCloseable {
     /** Lets a cluster that was only protected wait for its first step: behind all others, unless something is wrong or has changed. */
     private synchronized void startLater(Runner runner, boolean well) {
         if (!closed) {
-            starts.add(runner.start);
-            if (!well || runner.changed) {
+            starts.addProtected(runner.start, well);
+            if (runner.changed) {
                 starts.hurry(runner.start);
             }
         }
@@ -144,7 +144,7 @@ final class Fleet implements AutoCloseable {
         }
 
         private CompletableFuture<Void> start() {
-            boolean onlyProtects = !hadTurn && !changed && starts.isCrowded();
+            boolean onlyProtects = !hadTurn && starts.isCrowded();
             hadTurn = true;
             if (onlyProtects) {
                 return CompletableFuture.runAsync(() -> startLater(this, protect()), Thread::startVirtualThread);

@@ -19,26 +19,44 @@ final class Starts {
     /** A step that takes longer waits for a silent server, and uses no processor. */
     private static final Duration LONGEST = Duration.ofMillis(250);
 
-    private final SequencedSet<Supplier<CompletableFuture<Void>>> waiting = new LinkedHashSet<>();
+    /** A dead Kubernetes node breaks hundreds of clusters. Their steps must not leave all others without a fast failover. */
+    private static final int REPAIRS_BESIDE_FIRST_TURNS = 2;
+
+    private final SequencedSet<Supplier<CompletableFuture<Void>>> firstTurns = new LinkedHashSet<>();
+    private final SequencedSet<Supplier<CompletableFuture<Void>>> repairs = new LinkedHashSet<>();
+    private final SequencedSet<Supplier<CompletableFuture<Void>>> others = new LinkedHashSet<>();
     private int running;
+    private int repairing;
     private int failovers;
 
-    /** Runs a start when its turn comes. What it returns completes when its first step has ended. */
+    /** Runs a start when its turn comes. What it returns completes when that turn has ended. */
     synchronized void add(Supplier<CompletableFuture<Void>> start) {
-        waiting.add(start);
+        firstTurns.add(start);
+        next();
+    }
+
+    /** Gives a second turn to a cluster whose first has only protected it. If it is well, it comes after all others. */
+    synchronized void addProtected(Supplier<CompletableFuture<Void>> start, boolean well) {
+        (well ? others : repairs).add(start);
         next();
     }
 
     /** Lets a start that still waits come next, because something has happened to its cluster. */
     synchronized void hurry(Supplier<CompletableFuture<Void>> start) {
-        if (waiting.contains(start)) {
-            waiting.addFirst(start);
+        if (firstTurns.contains(start)) {
+            firstTurns.addFirst(start);
+        } else if (others.remove(start) || repairs.contains(start)) {
+            repairs.addFirst(start);
         }
     }
 
     /** True if so many wait that the last of them would be without a fast failover for long. */
     synchronized boolean isCrowded() {
-        return waiting.size() > CROWD;
+        return waiting() > CROWD;
+    }
+
+    private int waiting() {
+        return firstTurns.size() + repairs.size() + others.size();
     }
 
     /**
@@ -61,22 +79,28 @@ final class Starts {
 
     /** Forgets all that wait. */
     synchronized void clear() {
-        waiting.clear();
+        firstTurns.clear();
+        repairs.clear();
+        others.clear();
     }
 
     private synchronized void next() {
-        while (running < (failovers == 0 ? AT_ONCE : 1) && !waiting.isEmpty()) {
+        while (running < (failovers == 0 ? AT_ONCE : 1) && waiting() > 0) {
             running++;
-            var _ = waiting.removeFirst()
+            boolean repair = !repairs.isEmpty() && (firstTurns.isEmpty() || repairing < REPAIRS_BESIDE_FIRST_TURNS);
+            repairing += repair ? 1 : 0;
+            var queue = repair ? repairs : firstTurns.isEmpty() ? others : firstTurns;
+            var _ = queue.removeFirst()
                     .get()
                     // A task whose own future timed out before it began would never run.
                     .copy()
                     .completeOnTimeout(null, LONGEST.toMillis(), TimeUnit.MILLISECONDS)
-                    .thenRunAsync(this::ended, Thread::startVirtualThread);
+                    .thenRunAsync(() -> ended(repair), Thread::startVirtualThread);
         }
     }
 
-    private synchronized void ended() {
+    private synchronized void ended(boolean repair) {
+        repairing -= repair ? 1 : 0;
         running--;
         next();
     }

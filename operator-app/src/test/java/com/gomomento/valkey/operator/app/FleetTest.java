@@ -115,8 +115,7 @@ class FleetTest {
 
         assertThat(turns)
                 .doesNotHaveDuplicates()
-                .doesNotContain("protect c300")
-                .containsSubsequence("step c300", "protect c399")
+                .containsSubsequence("protect c300", "step c300", "protect c399")
                 .containsSubsequence("protect c100", "step c100", "protect c399", "step c200");
     }
 

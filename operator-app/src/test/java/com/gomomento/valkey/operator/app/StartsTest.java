@@ -8,6 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,26 @@ class StartsTest {
             order.add(started.take());
         }
         assertThat(order).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 11, 8, 9, 10);
+    }
+
+    @Test
+    void manyRepairsLeaveRoomForFirstTurnsAndComeBeforeClustersThatAreWell() {
+        StringBuilder order = new StringBuilder();
+        Function<Character, Supplier<CompletableFuture<Void>>> start = kind -> () -> {
+            order.append(kind);
+            return new CompletableFuture<>();
+        };
+        Starts starts = new Starts();
+
+        synchronized (starts) {
+            starts.giveWayTo(() -> {
+                IntStream.range(0, 4).forEach(_ -> starts.add(start.apply('f')));
+                starts.addProtected(start.apply('w'), true);
+                IntStream.range(0, 3).forEach(_ -> starts.addProtected(start.apply('r'), false));
+            });
+
+            assertThat(order).hasToString("frrfffrw");
+        }
     }
 
     @Test

@@ -98,11 +98,14 @@ public record ClusterStatus(
                 .orElse(state == ClusterState.CREATING);
     }
 
-    /** True if this status is Active, and the cluster still has as many pods as it asks for, all of them Ready. No server was asked. */
+    /**
+     * True if this status is Active, and the cluster still has as many pods as it asks for, all of them Ready. Replaced pods that a dead
+     * Kubernetes node has left behind don't count. No server was asked.
+     */
     public boolean looksWellWith(Collection<PodView> pods) {
         return state == ClusterState.ACTIVE
-                && desiredNodes == pods.size()
-                && pods.stream().allMatch(pod -> pod.ready() && !pod.terminating());
+                && desiredNodes == pods.stream().filter(PodView::ready).count()
+                && pods.stream().allMatch(pod -> pod.terminating() ? !pod.ready() : pod.ready());
     }
 
     /** Returns which data is gone for good, if this status says so. */

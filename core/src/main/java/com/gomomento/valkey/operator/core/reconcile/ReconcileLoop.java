@@ -187,7 +187,7 @@ public final class ReconcileLoop {
     }
 
     /**
-     * Does only what a fast failover needs: it holds connections to the primaries of a cluster that looks well. That costs much less than a
+     * Does only what a fast failover needs: it holds connections to the primaries whose pods are Ready. That costs much less than a
      * step, so an operator that starts with many clusters does it for all of them first.
      *
      * @return false if the cluster needs its step at once
@@ -199,14 +199,13 @@ public final class ReconcileLoop {
             return false;
         }
         Collection<PodView> pods = cluster.view().pods().values();
-        if (cluster.declaration().reach().isStandalone()
-                || cluster.published()
-                        .filter(status -> status.looksWellWith(pods))
-                        .isEmpty()) {
+        Optional<ClusterStatus> formed = cluster.published().filter(status -> !status.creating());
+        if (cluster.declaration().reach().isStandalone() || formed.isEmpty()) {
             return false;
         }
         Instant now = clock.instant();
-        return new Phases(setup, cluster, Ledger.EMPTY.of(cluster.declaration().uid(), now), now, clock).protect();
+        return new Phases(setup, cluster, Ledger.EMPTY.of(cluster.declaration().uid(), now), now, clock).protect()
+                && formed.get().looksWellWith(pods);
     }
 
     /** False if an embedder's ports lack what the cluster needs. */

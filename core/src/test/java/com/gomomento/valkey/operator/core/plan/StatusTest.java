@@ -198,6 +198,22 @@ class StatusTest {
         assertThat(scene.plan().events()).extracting(Journal.Entry::message).contains("active tick");
     }
 
+    @Test
+    void aClusterLooksWellBesideAReplacedPodButNotWhileAReadyPodLeaves() {
+        Scene scene = Scene.active(1, 2);
+        ClusterStatus ofTwoPods = Scene.active(1, 1).plan().status();
+        ClusterStatus ofThreePods = scene.plan().status();
+        scene.node(0, 2).terminating = true;
+        assertThat(ofThreePods.looksWellWith(
+                        scene.observation().kubernetes().pods().values()))
+                .isFalse();
+
+        scene.node(0, 2).ready = false;
+        var pods = scene.observation().kubernetes().pods().values();
+        assertThat(ofThreePods.looksWellWith(pods)).isFalse();
+        assertThat(ofTwoPods.looksWellWith(pods)).isTrue();
+    }
+
     /** A NetworkPolicy that shuts the operator out is no outage, and whoever is woken must not look for one. */
     @Test
     void whereNoServerAnswersNobodySaysThatClientsAreNotServed() {

@@ -46,9 +46,10 @@ final class Rescue implements FailoverPort.HangUp {
     private final Supplier<Suspect> suspect;
     private final Instant begunAt;
 
+    private Optional<Suspect> known = Optional.empty();
     private Instant orderedAt = Instant.EPOCH;
 
-    /** {@code suspect} may have to ask servers, so it is called only when the sign alone does not decide. */
+    /** {@code suspect} may have to wait for silent servers, so it is called once, and only when the sign alone does not decide. */
     Rescue(Context context, FailoverPort port, NodeName name, Supplier<Suspect> suspect) {
         this.context = context;
         this.port = port;
@@ -109,7 +110,8 @@ final class Rescue implements FailoverPort.HangUp {
     }
 
     private Verdict judge(Evidence.Sign sign) {
-        Suspect primary = suspect.get();
+        Suspect primary = known.orElseGet(suspect);
+        known = Optional.of(primary);
         Instant askedAt = context.now();
         // A question to a server that has just ended can take a second. Its ports tell that at once.
         SortedMap<NodeName, Listening> ports = new TreeMap<>(

@@ -190,7 +190,7 @@ public final class UrgentFailovers {
     public boolean watchRecorded(KubernetesView view, Supplier<Observation> observe) {
         SortedMap<NodeName, NodeId> primaries = new TreeMap<>();
         view.pods().values().stream()
-                .filter(pod -> mayLead(pod, view))
+                .filter(pod -> pod.ready() && mayLead(pod, view))
                 .forEach(pod -> Objects.requireNonNull(view.records().get(pod.name()))
                         .status()
                         .nodeId()

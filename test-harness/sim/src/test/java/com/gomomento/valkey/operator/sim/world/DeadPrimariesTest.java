@@ -39,6 +39,7 @@ class DeadPrimariesTest {
         Set<String> counted = new HashSet<>();
         for (long seed = 1; seed <= 3; seed++) {
             List<Happening> happenings = List.of(
+                    new Happening(30_500, Happening.Kind.KILL_SERVER, seed + 100),
                     new Happening(34_000, Happening.Kind.FALSE_ALARM, seed),
                     new Happening(35_000, Happening.Kind.KILL_SERVER, seed),
                     new Happening(36_000, Happening.Kind.KILL_SERVER, -seed));

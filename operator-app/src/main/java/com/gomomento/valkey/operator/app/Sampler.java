@@ -26,11 +26,17 @@ record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
             // Each cluster has its own moment within the interval, whenever it was created.
             Thread.sleep(Duration.ofNanos(Math.floorMod(offset - System.nanoTime(), every)));
             long due = System.nanoTime() + FIRST_INTERVAL.toNanos();
+            boolean skips = false;
             while (true) {
-                Spans.in(Fleet.span(key, "sampling utilization"), this::step);
+                if (!skips) {
+                    Spans.in(Fleet.span(key, "sampling utilization"), this::step);
+                }
                 // After a long pause, the rounds that were missed are not made up for.
                 due += Math.max(0, Math.ceilDiv(System.nanoTime() - due, every)) * every;
                 Thread.sleep(Duration.ofNanos(Math.max(1, due - System.nanoTime())));
+                // The rounds of all clusters would come at once after a pause. An operator that is always late still
+                // makes every other one.
+                skips = !skips && System.nanoTime() - due > CatchUp.OVERSLEPT.toNanos();
                 due += every;
             }
         } catch (InterruptedException e) {

@@ -23,6 +23,10 @@ public sealed interface NodeReport {
     /** The server was asked, but gave no usable answer. It may still be alive (invariant S5). */
     record Unreachable(Reason reason, String detail) implements NodeReport {
 
+        /** The time for the answer ran out while the operator itself was stopped or waited for a processor. The server may be well. */
+        public static final Unreachable OPERATOR_LATE =
+                new Unreachable(Reason.TIMEOUT, "the operator was too slow to read the answer");
+
         /** Why there was no usable answer. The operator probes the socket to find out. */
         public enum Reason {
             /** The connection was refused, because nothing listens on the port. */

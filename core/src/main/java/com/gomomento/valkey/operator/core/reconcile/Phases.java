@@ -140,11 +140,16 @@ final class Phases {
         return standalone.map(shard -> shard.whole(seen)).orElse(seen);
     }
 
+    /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers. */
+    Optional<Outcome> putOff(Observation seen) {
+        return LateLooks.putOff(context, cluster, seen, urgent.noted());
+    }
+
     void elect(Observation seen) {
         standalone.ifPresent(StandaloneShard::endSuperseded);
         urgent.watch(seen);
         valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
-        ledger = urgent.noted();
+        ledger = LateLooks.forget(urgent.noted());
     }
 
     Observation keepAccess(Observation seen) {

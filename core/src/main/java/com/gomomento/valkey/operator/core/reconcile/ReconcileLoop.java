@@ -245,6 +245,11 @@ public final class ReconcileLoop {
 
     /** The phases of a step after the servers were asked. A comment says why each write before the plan can't wait for it. */
     private Outcome finish(Phases step, Observation seen, Rest rest) {
+        Optional<Outcome> later = step.putOff(seen);
+        if (later.isPresent()) {
+            rest.end();
+            return later.get();
+        }
         KubernetesPort.Present cluster = step.cluster();
         step.elect(seen); // Clients of a crashed primary wait, and the next phase may take seconds.
         Observation observation = step.keepAccess(seen); // Only a server can judge ACL rules and TLS files.

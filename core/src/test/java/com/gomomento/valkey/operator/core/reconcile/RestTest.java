@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which steps of a cluster at rest read Kubernetes and make a plan. Times are seconds since the first step. */
 class RestTest implements KubernetesPort, ValkeyPort {
@@ -51,6 +52,7 @@ class RestTest implements KubernetesPort, ValkeyPort {
     private final List<Long> reads = new ArrayList<>();
     private final List<Long> looks = new ArrayList<>();
     private Optional<Instant> nextBackup = Optional.empty();
+    private List<SceneNode> unread = List.of();
     private Instant due = Scene.NOW;
 
     @BeforeEach
@@ -133,6 +135,40 @@ class RestTest implements KubernetesPort, ValkeyPort {
 
         assertThat(looks).containsExactly(0L, 5L, 10L, 10L);
         assertThat(scene.told.orElseThrow().observedGeneration()).isEqualTo(scene.generation);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 6})
+    void aLookForWhichTheOperatorWasTooSlowMakesNoPlanAndIsRepeatedEverMoreRarely(int servers) {
+        runUntil(5);
+        unread = scene.nodes.subList(0, servers);
+        runUntil(20);
+        unread = List.of();
+        runUntil(29);
+
+        assertThat(looks).containsExactly(0L, 5L, 10L, 11L, 12L, 14L, 18L, 26L);
+        assertThat(plans).containsExactly(0L, 26L);
+        assertThat(scene.ledger.pending()).isEmpty();
+    }
+
+    @Test
+    void anOperatorThatStaysTooSlowSaysSoInTheStatus() {
+        runUntil(5);
+        unread = scene.nodes;
+        runUntil(80);
+
+        assertThat(plans).containsExactly(0L, 76L);
+        assertThat(scene.told.orElseThrow().message()).contains("the operator was too slow to read the answer");
+    }
+
+    @Test
+    void oneUnreadAnswerDoesNotHideAnotherServersSilence() {
+        runUntil(5);
+        unread = List.of(scene.node(0, 1));
+        scene.node(2, 0).answers = false;
+        runUntil(10);
+
+        assertThat(plans).containsExactly(0L, 10L);
     }
 
     @Test
@@ -258,7 +294,10 @@ class RestTest implements KubernetesPort, ValkeyPort {
     @Override
     public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
         looks.add(seconds());
-        return new TreeMap<>(scene.observation().reports());
+        SortedMap<NodeName, NodeReport> reports =
+                new TreeMap<>(scene.observation().reports());
+        unread.forEach(node -> reports.put(node.name, NodeReport.Unreachable.OPERATOR_LATE));
+        return reports;
     }
 
     @Override

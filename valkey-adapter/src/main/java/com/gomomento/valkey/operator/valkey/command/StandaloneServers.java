@@ -32,7 +32,8 @@ public final class StandaloneServers implements StandalonePort {
                 targets,
                 limits.longestObservation(),
                 this::observe,
-                (_, failure) -> new StandaloneReport.Silence(new Unreachable(Unreachable.Reason.OTHER, failure)));
+                (_, failure) -> new StandaloneReport.Silence(
+                        NoAnswer.outOfTime(Unreachable.Reason.OTHER, failure).report()));
         SortedMap<NodeName, StandaloneReport> byName = new TreeMap<>();
         for (int i = 0; i < targets.size(); i++) {
             byName.put(targets.get(i).name(), reports.get(i));

@@ -65,7 +65,8 @@ public final class Observer {
                 targets,
                 limits.longestObservation(),
                 target -> observe(target, targets.size(), budget),
-                (_, failure) -> new Unreachable(Unreachable.Reason.OTHER, failure));
+                (_, failure) ->
+                        NoAnswer.outOfTime(Unreachable.Reason.OTHER, failure).report());
     }
 
     /** Forgets the pauses of servers that nobody has asked for a while. */
@@ -103,7 +104,7 @@ public final class Observer {
         // First find out whether the server answers. A silent server must not hold lines that others wait for.
         connections.ask(target, List.of(ReportReader.QUESTIONS.getFirst()));
         return share.take(Good.LINES, members, limits.longestObservation())
-                .orElseThrow(() -> new NoAnswer(Unreachable.Reason.OTHER, "no result in time"));
+                .orElseThrow(() -> NoAnswer.outOfTime(Unreachable.Reason.OTHER, "no result in time"));
     }
 
     private List<Reply> ask(Target target) throws NoAnswer {

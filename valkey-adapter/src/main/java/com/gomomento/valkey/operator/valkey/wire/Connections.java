@@ -153,7 +153,7 @@ public final class Connections implements AutoCloseable {
     }
 
     private NoAnswer crowded() {
-        return new NoAnswer(
+        return NoAnswer.outOfTime(
                 Reason.OTHER,
                 "too many other connections were being opened for "
                         + limits.observe().toMillis() + " ms");

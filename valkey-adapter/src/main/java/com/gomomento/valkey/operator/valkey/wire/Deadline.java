@@ -15,11 +15,18 @@ final class Deadline implements AutoCloseable {
 
     private static final long ORIGIN = System.nanoTime();
 
-    /** Its lock guards all other fields, too. */
+    /** Its lock also guards {@link #count} and {@link #wakeAt}. */
     private static final NavigableSet<Deadline> OPEN =
             new TreeSet<>(Comparator.<Deadline>comparingLong(deadline -> deadline.end)
                     .thenComparingLong(deadline -> deadline.number));
 
+    /** A wait that ends this long after its deadline shows that the process was stopped, or that its threads wait for processors. */
+    private static final Duration MISSED = Duration.ofMillis(200);
+
+    /** The waits that such a delay has spoilt have ended this long after it. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(2);
+
+    private static volatile long lateUntil;
     private static long count;
     private static long wakeAt = Long.MAX_VALUE;
 
@@ -56,8 +63,22 @@ final class Deadline implements AutoCloseable {
         return passed;
     }
 
+    /** True if this process has just missed a deadline. No server can cause that by being slow. */
+    static boolean isProcessLate() {
+        return now() < lateUntil;
+    }
+
+    /** The waiting thread calls this when it runs again. Closing does so, too. */
+    void noteIfMissed() {
+        long now = now();
+        if (now - end > MISSED.toNanos()) {
+            lateUntil = now + AFTERMATH.toNanos();
+        }
+    }
+
     @Override
     public void close() {
+        noteIfMissed();
         synchronized (OPEN) {
             OPEN.remove(this);
         }
@@ -66,6 +87,7 @@ final class Deadline implements AutoCloseable {
     private static void watch() {
         while (true) {
             awaitNext().ifPresent(due -> {
+                due.noteIfMissed();
                 due.passed = true;
                 due.abort.run();
             });

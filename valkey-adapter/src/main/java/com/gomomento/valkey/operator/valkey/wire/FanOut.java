@@ -43,9 +43,12 @@ public final class FanOut implements AutoCloseable {
                     .toList();
         }
         List<R> results = new ArrayList<>();
-        try (Deadline _ = cancelAfter(limit, futures)) {
+        try (Deadline deadline = cancelAfter(limit, futures)) {
             for (int i = 0; i < subjects.size(); i++) {
-                results.add(result(subjects.get(i), futures.get(i), otherwise));
+                results.add(result(subjects.get(i), futures.get(i), (subject, failure) -> {
+                    deadline.noteIfMissed();
+                    return otherwise.apply(subject, failure);
+                }));
             }
         }
         return List.copyOf(results);

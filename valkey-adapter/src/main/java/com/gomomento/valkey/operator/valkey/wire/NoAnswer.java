@@ -25,14 +25,22 @@ public final class NoAnswer extends Exception {
     static NoAnswer of(IOException failure) {
         NoAnswer result = failure instanceof Allowance.Exceeded
                 ? new NoAnswer(Unreachable.Reason.COMPLAINS, String.valueOf(failure.getMessage()))
-                : new NoAnswer(Unreachable.Reason.OTHER, "the connection broke: " + failure.getMessage());
+                : outOfTime(Unreachable.Reason.OTHER, "the connection broke: " + failure.getMessage());
         result.initCause(failure);
         return result;
     }
 
     /** Returns the failure of a round trip that took longer than {@code limit}. */
     static NoAnswer late(Duration limit) {
-        return new NoAnswer(Unreachable.Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+        return outOfTime(Unreachable.Reason.TIMEOUT, "no answer within " + limit.toMillis() + " ms");
+    }
+
+    /**
+     * Returns the failure of a wait that a late process may lose although the server has answered. A knock is no such wait, because it reads
+     * what has arrived before it gives up. So a dead server is never excused.
+     */
+    public static NoAnswer outOfTime(Unreachable.Reason reason, String detail) {
+        return Deadline.isProcessLate() ? new NoAnswer(Unreachable.OPERATOR_LATE) : new NoAnswer(reason, detail);
     }
 
     /** Returns the name of the command whose reply was too large, if that is the reason. */

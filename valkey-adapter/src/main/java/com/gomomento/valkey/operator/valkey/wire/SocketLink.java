@@ -60,6 +60,9 @@ public final class SocketLink implements Link {
             return link;
         } catch (IOException e) {
             socket.close();
+            if (deadline.hasPassed() && Deadline.isProcessLate()) {
+                throw new NoAnswer(Unreachable.OPERATOR_LATE);
+            }
             // A server that takes part in a handshake lives, whoever refuses whom.
             boolean refused = e.getCause() instanceof CertificateException
                     || String.valueOf(e.getMessage()).contains("fatal alert");

@@ -204,9 +204,11 @@ final class MemberDiagnosis {
                 && shard.replaced().stream().anyMatch(member::is);
     }
 
-    /** Returns only what the server itself says. The way in which silence shows changes from one look to the next. */
+    /** Returns only what the server itself says, or that the operator is to blame. The way in which silence shows changes from one look to the next. */
     private static String why(Member member) {
         return switch (member.report()) {
+            case NodeReport.Unreachable late
+            when late.equals(NodeReport.Unreachable.OPERATOR_LATE) -> ": " + late.detail();
             case NodeReport.Unreachable(NodeReport.Unreachable.Reason reason, String detail) ->
                 switch (reason) {
                     case AUTHENTICATION, LOADING, COMPLAINS -> ": " + detail;
@@ -235,6 +237,7 @@ final class MemberDiagnosis {
                         && pod.createdAt().plus(STARTING).isBefore(situation.now()))
                 .isPresent();
         if (runs
+                && !member.report().equals(NodeReport.Unreachable.OPERATOR_LATE)
                 && member.report()
                         instanceof NodeReport.Unreachable(NodeReport.Unreachable.Reason reason, String detail)) {
             String address = member.pod().flatMap(PodView::ip).orElse("its address") + ":" + ServerConfig.CLIENT_PORT;

@@ -13,11 +13,13 @@ final class CommandWeather {
 
     private final TreeSet<String> outOfReach = new TreeSet<>();
     private int lossPerMille;
+    private int latePerMille;
     private Optional<Partition> partition = Optional.empty();
     private boolean inside;
 
     void clear() {
         lossPerMille = 0;
+        latePerMille = 0;
         outOfReach.clear();
         unite();
     }
@@ -25,6 +27,15 @@ final class CommandWeather {
     /** Loses this share of questions and commands. Commands get lost before or after they took effect. */
     void lose(int perMille) {
         lossPerMille = perMille;
+    }
+
+    /** Lets the operator read this share of the answers to its questions too late. */
+    void starve(int perMille) {
+        latePerMille = perMille;
+    }
+
+    boolean readsTooLate(Dice dice) {
+        return latePerMille > 0 && dice.chance(latePerMille);
     }
 
     void cutOff(String ip) {

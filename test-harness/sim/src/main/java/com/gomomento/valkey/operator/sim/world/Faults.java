@@ -69,6 +69,7 @@ final class Faults {
                     API_SLOW,
                     WATCH_DEAF,
                     WATCH_ANEW,
+                    STARVE_OPERATOR,
                     COMMAND_LOSSES -> onOperator(happening.kind(), dice);
             case POD_QUOTA -> {
                 world.api().limitPods(world.api().list(Kind.POD).size() + dice.below(3));
@@ -355,6 +356,10 @@ final class Faults {
             case API_SLOW -> {
                 operator.apiWeather().slow(dice.between(10, 500), dice.between(50, 8_000));
                 lasting(dice, 1_000, 40_000, operator.apiWeather()::clear);
+            }
+            case STARVE_OPERATOR -> {
+                operator.commandWeather().starve(dice.pick(List.of(100, 500, 1_000)));
+                lasting(dice, 1_000, 30_000, () -> operator.commandWeather().starve(0));
             }
             case COMMAND_LOSSES -> {
                 operator.commandWeather().lose(50 + dice.below(500));

@@ -145,7 +145,9 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** All Kubernetes nodes have a taint that keeps new pods away for a while, as when a network agent starts. */
         TAINT_MACHINES,
         /** A kubelet announces that its Kubernetes node shuts down, and ends all servers without deleting their pods. */
-        SHUT_DOWN_MACHINE
+        SHUT_DOWN_MACHINE,
+        /** An operator is short of processor time for a while, and reads some or all answers of servers too late. */
+        STARVE_OPERATOR
     }
 
     @Override

@@ -178,6 +178,7 @@ public final class Scenarios {
                     && !OF_BACKUPS.contains(kind)
                     && !OF_VOLUMES.contains(kind)
                     && kind != Kind.WISH_OUTSIDE
+                    && kind != Kind.STARVE_OPERATOR
                     && swarm.chance(ALLOWED_PER_MILLE)) {
                 allowed.add(kind);
             }

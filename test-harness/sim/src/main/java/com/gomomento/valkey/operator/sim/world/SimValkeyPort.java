@@ -140,6 +140,9 @@ final class SimValkeyPort implements ValkeyPort {
     }
 
     private NodeReport look(Target with, String ip, Set<String> directives) {
+        if (weather.readsTooLate(dice)) {
+            return Unreachable.OPERATOR_LATE;
+        }
         Optional<Partition.Effect> obstacle = weather.obstacle(ip);
         if (obstacle.equals(Optional.of(Partition.Effect.RESET))) {
             return new Unreachable(Unreachable.Reason.REFUSED, "connection refused");

@@ -23,8 +23,11 @@ public final class Sometimes {
 
     static final String KILLED_FOR_MEMORY = "killed for memory";
 
-    private static final Set<Happening.Kind> OF_OWN_WORLDS =
-            Set.of(Happening.Kind.WISH_OUTSIDE, Happening.Kind.TAINT_MACHINES, Happening.Kind.SHUT_DOWN_MACHINE);
+    private static final Set<Happening.Kind> OF_OWN_WORLDS = Set.of(
+            Happening.Kind.WISH_OUTSIDE,
+            Happening.Kind.TAINT_MACHINES,
+            Happening.Kind.SHUT_DOWN_MACHINE,
+            Happening.Kind.STARVE_OPERATOR);
 
     private Sometimes() {}
 

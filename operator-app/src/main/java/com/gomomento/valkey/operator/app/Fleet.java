@@ -186,7 +186,9 @@ final class Fleet implements AutoCloseable {
         private String next(Duration requeueAfter) throws InterruptedException {
             String byItself = retry.equals(FIRST_RETRY) ? TIMER : ERROR;
             long begin = System.nanoTime();
-            Optional<String> change = awaitChange(requeueAfter);
+            Optional<String> change = ledger.unsettledSince().isPresent()
+                    ? mailbox.take(requeueAfter)
+                    : CatchUp.await(requeueAfter, Fleet.this::size, mailbox::take);
             if (change.isPresent()) {
                 rest.end();
                 long now = System.nanoTime();
@@ -194,20 +196,6 @@ final class Fleet implements AutoCloseable {
                 Thread.sleep(pace.delay(key.namespace(), now, timer));
             }
             return change.orElse(byItself);
-        }
-
-        private Optional<String> awaitChange(Duration timer) throws InterruptedException {
-            long due = System.nanoTime() + timer.toNanos();
-            for (Optional<Duration> wait = Optional.of(timer); wait.isPresent(); ) {
-                long end = System.nanoTime() + wait.get().toNanos();
-                Optional<String> change = mailbox.take(wait.get());
-                if (change.isPresent() || ledger.unsettledSince().isPresent()) {
-                    return change;
-                }
-                long now = System.nanoTime();
-                wait = CatchUp.delay(Duration.ofNanos(now - end), Duration.ofNanos(now - due), size(), Math.random());
-            }
-            return Optional.empty();
         }
 
         /**

@@ -5,6 +5,8 @@ import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.logging.Spans;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs the {@link LoadLoop} of one cluster by the clock, until its thread is interrupted. */
@@ -17,31 +19,36 @@ record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
     private static final double GOLDEN = 0.6180339887;
 
     private static final AtomicLong SAMPLERS = new AtomicLong();
+    private static final AtomicInteger RUNNING = new AtomicInteger();
 
     @Override
     public void run() {
         long every = LoadLoop.EVERY.toNanos();
         long offset = (long) (SAMPLERS.incrementAndGet() * GOLDEN % 1 * every);
+        RUNNING.incrementAndGet();
         try {
             // Each cluster has its own moment within the interval, whenever it was created.
             Thread.sleep(Duration.ofNanos(Math.floorMod(offset - System.nanoTime(), every)));
             long due = System.nanoTime() + FIRST_INTERVAL.toNanos();
-            boolean skips = false;
             while (true) {
-                if (!skips) {
-                    Spans.in(Fleet.span(key, "sampling utilization"), this::step);
-                }
+                Spans.in(Fleet.span(key, "sampling utilization"), this::step);
                 // After a long pause, the rounds that were missed are not made up for.
                 due += Math.max(0, Math.ceilDiv(System.nanoTime() - due, every)) * every;
-                Thread.sleep(Duration.ofNanos(Math.max(1, due - System.nanoTime())));
-                // The rounds of all clusters would come at once after a pause. An operator that is always late still
-                // makes every other one.
-                skips = !skips && System.nanoTime() - due > CatchUp.OVERSLEPT.toNanos();
+                sleepUntil(due);
                 due += every;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            RUNNING.decrementAndGet();
         }
+    }
+
+    private static void sleepUntil(long due) throws InterruptedException {
+        CatchUp.await(Duration.ofNanos(Math.max(1, due - System.nanoTime())), RUNNING::get, time -> {
+            Thread.sleep(time);
+            return Optional.empty();
+        });
     }
 
     private void step() {

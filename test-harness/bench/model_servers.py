@@ -10,6 +10,7 @@ import re
 import secrets
 import select
 import socket
+import struct
 import subprocess
 import threading
 import time
@@ -128,6 +129,11 @@ def parse(data: bytes) -> tuple[list[list[str]], bytes]:
     return commands, b"\r\n".join(lines[at:])
 
 
+def waited(connection: socket.socket) -> float:
+    """Seconds since the last bytes have arrived, which the kernel calls tcpi_last_data_recv."""
+    return int(struct.unpack("52xI", connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, 56))[0]) / 1000
+
+
 def nft(script: str) -> None:
     subprocess.run(["nft", "-f", "-"], input=script, text=True, check=True)
 
@@ -143,10 +149,12 @@ class Servers:
         self.clients: dict[int, Client] = {}
         self.mourning: set[Bus] = set()
         self.infos: dict[tuple[str, ...], str] = {}
+        self.longest_wait = 0.0
         self.poll = select.epoll()
         self.doors = {}
         for port in CLIENT_PORT, BUS_PORT:
             door = socket.create_server(("", port), backlog=4096)
+            door.setblocking(False)
             self.doors[door.fileno()] = door
             self.poll.register(door, select.EPOLLIN)
         subprocess.run(["ip", "route", "replace", "local", NETWORK, "dev", "lo"], check=True)
@@ -209,7 +217,7 @@ class Servers:
             for descriptor, _ in self.poll.poll(0.5):
                 with self.lock:
                     if descriptor in self.doors:
-                        self.accept(self.doors[descriptor])
+                        self.accept_all(self.doors[descriptor])
                     elif descriptor in self.clients:
                         self.serve(self.clients[descriptor])
             if time.monotonic() > next_election:
@@ -218,6 +226,12 @@ class Servers:
                     for bus in self.mourning:
                         bus.elect()
                     self.mourning = {bus for bus in self.mourning if any(server.died_at for server in bus.servers)}
+
+    def accept_all(self, door: socket.socket) -> None:
+        """All models share this queue. With one connection a turn, the last one would wait longer than the operator does."""
+        with contextlib.suppress(BlockingIOError):
+            while True:
+                self.accept(door)
 
     def accept(self, door: socket.socket) -> None:
         connection, _ = door.accept()
@@ -238,6 +252,7 @@ class Servers:
             elif client.bus:
                 client.socket.sendall(b"RCmb".ljust(40, b"\0") + client.server.id.encode())
             else:
+                self.longest_wait = max(self.longest_wait, waited(client.socket))
                 commands, client.received = parse(client.received + data)
                 client.has_asked |= any(command[0] not in ("AUTH", "CLIENT", "PING") for command in commands)
                 client.socket.sendall(b"".join(self.answer(client.server, command) for command in commands))

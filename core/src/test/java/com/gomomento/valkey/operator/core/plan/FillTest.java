@@ -162,4 +162,23 @@ class FillTest {
                     assertThat(move.target().name()).isEqualTo(owner.name);
                 });
     }
+
+    /** A user who went back to Restore would otherwise get old keys into slots to which clients have written. */
+    @Test
+    void aRefillThatTheUserGivesUpEndsBeforeAnOpenServerGetsItsSlots() {
+        Scene lost = Scene.of(2, 0).withFreshNodes();
+        lost.formed = true;
+        lost.published = Optional.of(ClusterState.UPDATING);
+        BackupScene world = new BackupScene(lost);
+        world.usersAreInForce = false;
+        world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.WAIT);
+        world.steps(2);
+        assertThat(world.fill().isUnfinished()).isTrue();
+
+        world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY);
+
+        assertThat(world.step().actions()).noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
+        assertThat(world.fill().isUnfinished()).isFalse();
+        assertThat(world.step().actions()).anyMatch(ValkeyAction.ClaimSlots.class::isInstance);
+    }
 }

@@ -100,9 +100,10 @@ public final class FillRule implements Rule {
             }
             case FillSource.None(String sentence) -> {
                 draft.lost(sentence);
-                // Until the slots have owners, each plan would find them lost again.
+                // Until the slots have owners, each plan would find them lost again. With Empty, that begins no refill.
+                boolean over = layout.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
                 yield FillAttempts.interrupted(fill, sentence)
-                        .in(layout.isPresent() ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
+                        .in(over ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
             }
             case FillSource.Known source -> {
                 // Clients wait for lost slots. Nobody waits for a new cluster as urgently.

@@ -45,9 +45,12 @@ public final class Filling {
         return empty ? words : "";
     }
 
-    /** True if a member may get slots that have no owner. If they are to be filled, its server must have been closed to clients. */
+    /**
+     * True if a member may get slots that have no owner. If they are to be filled, its server must have been closed to clients. A refill
+     * that the user has given up counts until the status says so, because the user may ask for it again until then.
+     */
     public static boolean mayClaim(Member member, Situation situation) {
-        boolean filled = of(situation).filter(Fill::isBootstrapping).isPresent()
+        boolean filled = of(situation).isPresent()
                 || (situation.hasBeenActive() && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
         return !filled || (closes(member, situation) && hasUsers(member, situation));
     }

@@ -96,6 +96,15 @@ class SeedsTest {
                 .isEmpty();
     }
 
+    /** In both, the user gave up a refill, and an open server got the slots while the status still had the refill. */
+    @Test
+    @Tag("long")
+    @Tag("regression")
+    void noSeedWithBackupsThatOnceFailedFailsAgain() {
+        assertThat(failures(LongStream.of(880000032, 880000088), Scenarios::drawBackups))
+                .isEmpty();
+    }
+
     @Test
     @Tag("long")
     void noneOfTheOtherSeedsWithBackupsFails() {

@@ -122,6 +122,7 @@
                     <include>**/LogContractIT.java</include>
                     <include>**/MovingDataIT.java</include>
                     <include>**/PromisesIT.java</include>
+                    <include>**/RecoveryFirstIT.java</include>
                     <include>**/RolloutIT.java</include>
                     <include>**/SecretsIT.java</include>
                     <include>**/StandaloneIT.java</include>

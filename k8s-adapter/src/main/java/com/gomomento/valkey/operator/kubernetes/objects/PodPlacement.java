@@ -3,8 +3,10 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tells the scheduler where a member may run, and where it should. */
 final class PodPlacement {
@@ -44,6 +47,7 @@ final class PodPlacement {
             List<Map<String, Object>> preferred = new ArrayList<>();
             placement.affinity().stream()
                     .filter(term -> term.kind() == kind)
+                    .map(term -> kind != AffinityTerm.Kind.NODE && isOnOldVolume(member) ? preferred(term) : term)
                     .forEach(term ->
                             (term.weight() == AffinityTerm.REQUIRED ? required : preferred).add(term(term, member)));
             if (kind == AffinityTerm.Kind.POD_ANTI) {
@@ -66,11 +70,26 @@ final class PodPlacement {
         return Map.copyOf(affinity);
     }
 
-    private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
-        List<Map<String, Object>> expressions = term.requirements().stream()
+    /** An old volume has fixed where its pod runs. A rule about other pods could only keep its shard down. */
+    private static boolean isOnOldVolume(CreateMember member) {
+        return member.details().volume().orElse(null) instanceof MemberVolume.Old;
+    }
+
+    private static AffinityTerm preferred(AffinityTerm term) {
+        return term.weight() == AffinityTerm.REQUIRED
+                ? new AffinityTerm(term.kind(), SHARD_WEIGHT, term.topologyKey(), term.requirements())
+                : term;
+    }
+
+    private static List<Map<String, Object>> expressions(AffinityTerm term) {
+        return term.requirements().stream()
                 .map(wanted -> Map.<String, Object>of(
                         "key", wanted.key(), "operator", wanted.operator(), "values", wanted.values()))
                 .toList();
+    }
+
+    private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
+        List<Map<String, Object>> expressions = expressions(term);
         Map<String, Object> selector = Map.of("matchExpressions", expressions);
         boolean required = term.weight() == AffinityTerm.REQUIRED;
         if (term.kind() == AffinityTerm.Kind.NODE) {
@@ -107,10 +126,28 @@ final class PodPlacement {
         return labels;
     }
 
-    /** The pod that reads a volume needs no distance from other pods. */
+    /** The pod that reads a volume needs no distance from other pods. It runs where the server may, because it binds a restored claim. */
     static Map<String, Object> affinityOfReader(Placement placement) {
-        Map<String, Object> term = Map.of("matchExpressions", requirements(placement));
-        return Map.of("nodeAffinity", Map.of(REQUIRED, Map.of("nodeSelectorTerms", List.of(term))));
+        List<List<Map<String, Object>>> ofUser = placement.requiredOfMachines().isEmpty()
+                ? List.of(List.of())
+                : placement.requiredOfMachines().stream()
+                        .map(PodPlacement::expressions)
+                        .toList();
+        List<?> required = ofUser.stream()
+                .map(labels -> Map.of(
+                        "matchExpressions",
+                        Stream.concat(labels.stream(), requirements(placement).stream())
+                                .toList()))
+                .toList();
+        List<?> preferred = placement.affinity().stream()
+                .filter(term -> term.kind() == AffinityTerm.Kind.NODE && term.weight() != AffinityTerm.REQUIRED)
+                .map(term ->
+                        Map.of("weight", term.weight(), "preference", Map.of("matchExpressions", expressions(term))))
+                .toList();
+        Map<String, Object> terms =
+                new TreeMap<>(Map.of(REQUIRED, Map.of("nodeSelectorTerms", required), PREFERRED, preferred));
+        terms.values().removeIf(List.of()::equals);
+        return Map.of("nodeAffinity", terms);
     }
 
     private static Map<String, Object> apart(int weight, Map<String, Object> selector) {
@@ -142,7 +179,9 @@ final class PodPlacement {
         labels.put(Markers.SHARD, Integer.toString(member.shard().index()));
         Map<String, Object> shard = counted(labels, member);
         List<Map<String, Object>> constraints = new ArrayList<>();
-        switch (member.spec().placement().zoneSpread()) {
+        switch (isOnOldVolume(member)
+                ? ZoneSpread.BEST_EFFORT
+                : member.spec().placement().zoneSpread()) {
             case BEST_EFFORT -> constraints.add(constraint(ZONE, "ScheduleAnyway", shard));
             case REQUIRED -> {
                 constraints.add(constraint(ZONE, "DoNotSchedule", shard));

@@ -2,11 +2,15 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.AffinityTerm;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
@@ -26,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The pods that use a volume, and what is read from them. */
@@ -135,6 +140,33 @@ class VolumePodsTest {
 
     private static PodView view(String status) throws IOException {
         return Mirror.readable(Readers.pod(with(member(), status))).orElseThrow();
+    }
+
+    @Test
+    void noRuleAboutOtherPodsIsRequiredOfAMemberOnAnOldVolume() {
+        AffinityTerm apart = new AffinityTerm(
+                AffinityTerm.Kind.POD_ANTI,
+                AffinityTerm.REQUIRED,
+                "kubernetes.io/hostname",
+                List.of(new AffinityTerm.Requirement("team", "In", List.of("orders"))));
+        KubernetesAction.CreateMember usual = Fixtures.member(
+                new Placement(List.of("zone-a"), ZoneSpread.REQUIRED, new TreeMap<>(), List.of(), List.of(apart)),
+                Map.of());
+        KubernetesAction.CreateMember old = usual.on(new MemberVolume.Old(START, Storage.Fsync.ALWAYS));
+        ClusterKey key = Fixtures.declaration().key();
+
+        assertThat(PodPlacement.spread(key, usual).toString()).contains("DoNotSchedule");
+        assertThat(PodPlacement.spread(key, old).toString()).doesNotContain("DoNotSchedule");
+        assertThat(PodPlacement.affinity(key, usual).get("podAntiAffinity"))
+                .asString()
+                .contains("required");
+        assertThat(PodPlacement.affinity(key, old).get("podAntiAffinity"))
+                .asString()
+                .contains("team")
+                .doesNotContain("required");
+        assertThat(PodPlacement.affinity(key, old).get("nodeAffinity"))
+                .asString()
+                .contains("required", "zone-a");
     }
 
     private static Map<String, Object> member() {

@@ -47,6 +47,16 @@ public final class MembershipRule implements Rule {
             if (draft.volumes().recovers(shard.id())) {
                 continue;
             }
+            if (draft.volumes().obstacleToNewPods().isPresent()) {
+                if (shard.wanted()
+                        && shard.filledSeats().size() < situation.spec().membersPerShard()) {
+                    draft.because(
+                            Reason.Kind.PROGRESS,
+                            "shard " + shard.id().index() + " gets new pods",
+                            draft.volumes().obstacleToNewPods());
+                }
+                continue;
+            }
             if (waits) {
                 tellWait(shard, situation, draft);
                 continue;

@@ -35,6 +35,10 @@ public final class OutdatedPendingPodRule implements Rule {
             return;
         }
         for (Shard shard : situation.shards().values()) {
+            if (draft.volumes().recovers(shard.id())) {
+                // The pod on an old volume may be outdated on purpose. RecoveryRule replaces it if that helps.
+                continue;
+            }
             for (Seat seat : shard.filledSeats()) {
                 seat.keeper()
                         .filter(member -> avoidsInVain(member, seat, situation))

@@ -97,7 +97,7 @@ public final class RollRule implements Rule {
 
     /** Returns what the whole cluster waits for before the next member is replaced. */
     private static Optional<String> obstacle(Situation situation, Draft draft) {
-        Optional<String> obstacle = situation.obstacle();
+        Optional<String> obstacle = situation.obstacle().or(draft.volumes()::obstacleToNewPods);
         if (obstacle.isPresent()) {
             return obstacle;
         }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ public final class VolumeDraft {
     private final Map<String, SortedMap<String, String>> notes = new HashMap<>();
     private boolean inherits;
     private boolean moveWaits;
+    private boolean roomKept;
 
     /** Notes that a shard's data is on its way back from a volume, or waits there. */
     public void recover(ShardId shard) {
@@ -41,6 +43,16 @@ public final class VolumeDraft {
     /** True if some slots or keys are only on a volume. No rule may take them for lost. */
     public boolean recovers() {
         return inherits || !recovering.isEmpty();
+    }
+
+    /** RecoveryRule notes that a shard needs room to come back, so that MembershipRule and RollRule create no pod that would take it. */
+    public void keepRoomFree() {
+        roomKept = true;
+    }
+
+    /** Returns what a new empty pod waits for, as a clause. */
+    public Optional<String> obstacleToNewPods() {
+        return roomKept ? Optional.of("the shards that start from volumes have found room") : Optional.empty();
     }
 
     /** Notes that slots would move if both ends synced each write. */

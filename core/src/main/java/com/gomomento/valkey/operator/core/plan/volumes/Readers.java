@@ -62,7 +62,8 @@ final class Readers {
         for (Candidate candidate : candidates) {
             Volume volume = candidate.volume();
             if (!unneeded.containsKey(volume.name()) && isFree(volume, situation)) {
-                draft.act(new VolumeAction.Read(volume, situation.spec().placement()));
+                draft.act(new VolumeAction.Read(
+                        volume, StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation)));
             } else if (current(volume, situation)
                     .filter(reader -> !isToBeRepeated(reader, candidate, situation))
                     .isPresent()) {

@@ -11,7 +11,6 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -27,6 +26,7 @@ import java.util.Set;
  * Gap: a shard has no live copy, and has volumes.
  *
  * <p>Action: read them all, and start one member on the newest complete one. If a volume that may be newer can't be read, wait and name it.
+ * Remove the cluster's own pods that take the room for this. If the spec's pod fails, start the server as it has last run.
  *
  * <p>Evidence: every member that may have a copy has ended or has answered. A replica whose Kubernetes node has been away for a minute, and
  * that can't have been promoted, is not waited for.
@@ -51,17 +51,21 @@ public final class RecoveryRule implements Rule {
         }
         Skips skips = new Skips(situation.declaration());
         List<Outage> outages = Outage.all(situation, skips);
+        Promotions promotions = new Promotions(situation, outages);
         Readers.keepFor(
                 outages.stream()
-                        .flatMap(outage -> outage.candidates().stream())
+                        .flatMap(outage -> outage.candidates().stream()
+                                .filter(candidate ->
+                                        !StartRoom.mustDropReading(candidate, outage, promotions, situation)))
                         .filter(candidate -> !skips.has(candidate.volume()))
                         .toList(),
                 situation,
                 draft);
         Rejoin.endSurplus(outages, situation, draft);
-        Promotions promotions = new Promotions(situation, outages);
         List<Outage> decided = new ArrayList<>();
         for (Outage outage : outages) {
+            outage.candidates()
+                    .forEach(candidate -> new StartSpec(candidate.volume(), situation).noteFailure(outage, draft));
             if (outage.starting().isPresent()) {
                 draft.volumes().recover(outage.shard());
                 Rejoin.advance(outage.starting().get(), outage, skips, situation, draft);
@@ -78,6 +82,7 @@ public final class RecoveryRule implements Rule {
             start(decided, new Starts(situation, outages), promotions, skips, situation, draft);
         }
         if (draft.volumes().recovers()) {
+            new StartRoom(situation, draft).make(outages, skips, promotions);
             draft.wakeWithin(situation.isStuck() ? POLL.multipliedBy(5) : POLL);
         }
     }
@@ -129,6 +134,7 @@ public final class RecoveryRule implements Rule {
                 best.nodes()
                         .ifPresent(nodes -> draft.volumes()
                                 .note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position())));
+                LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
             });
         }
@@ -147,6 +153,7 @@ public final class RecoveryRule implements Rule {
 
     private static void create(Outage outage, Start start, Set<NodeName> chosen, Situation situation, Draft draft) {
         Shard shard = situation.shards().getOrDefault(outage.shard(), Shard.empty(outage.shard()));
+        StartSpec spec = new StartSpec(outage.best().orElseThrow().volume(), situation);
         Optional<String> obstacle = Optional.of("the ConfigMap and the Secrets exist")
                 .filter(_ -> !situation.podsCanStart())
                 .or(() -> Optional.of("the back-off after its last crash is over")
@@ -159,7 +166,7 @@ public final class RecoveryRule implements Rule {
                                         .isPresent())));
         draft.because(
                 Reason.Kind.UNSERVED,
-                "starting shard " + shard.id().index() + " from volume " + start.volume(),
+                "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),
                 obstacle);
         if (obstacle.isPresent()) {
             return;
@@ -183,6 +190,6 @@ public final class RecoveryRule implements Rule {
                                 Optional.empty(),
                                 situation,
                                 chosen)));
-        draft.act(member.on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation))));
+        draft.act(spec.member(member, start));
     }
 }

@@ -61,6 +61,9 @@ final class Rejoin {
         }
         if (volume.filter(skips::has).isPresent()) {
             end(member, "its volume is skipped", draft);
+        } else if (volume.filter(its -> new StartSpec(its, situation).isWorthAnotherPod(member))
+                .isPresent()) {
+            end(member, "it cannot start, and another pod may", draft);
         } else if (!(member.report() instanceof Reachable answer)) {
             draft.because(
                     Reason.Kind.UNSERVED,

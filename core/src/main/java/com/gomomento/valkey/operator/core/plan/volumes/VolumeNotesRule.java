@@ -63,7 +63,10 @@ public final class VolumeNotesRule implements Rule {
     private static SortedMap<String, String> seen(Volume volume, Situation situation, Draft draft) {
         SortedMap<String, String> notes = new TreeMap<>();
         Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
-        user.ifPresent(member -> notes.put(VolumeNotes.MEMBER, member.name().value()));
+        user.ifPresent(member -> {
+            notes.put(VolumeNotes.MEMBER, member.name().value());
+            notes.putAll(LastPod.notes(member, situation));
+        });
         // Until a server that has started on it serves, the volume is that of its earlier server.
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
@@ -83,6 +86,8 @@ public final class VolumeNotesRule implements Rule {
         boolean leads = member.ownsSlots()
                 || situation.shardOf(member).lead().filter(member::is).isPresent();
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
+        notes.put(StartSpec.FAILED, "");
+        notes.put(StartRoom.MADE, "");
         notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation.declaration()).outlived(volume));
         notes.put(
                 VolumeNotes.STANDING,

@@ -50,7 +50,8 @@ final class PodStarter {
         if (fitting.isEmpty()) {
             PodView.Unschedulable why = roomy.isEmpty()
                     ? machines.scheduler.refusal(machines.up())
-                    : new PodView.Unschedulable(volumes().refusal(claim(pod).orElseThrow()));
+                    : new PodView.Unschedulable(
+                            volumes().refusal(claim(pod).orElseThrow()) + machines.scheduler.crowding(machines.up()));
             machines.setState(pod, state -> state.troubled(why));
             timeline.after(RETRY_MILLIS, () -> bind(pod));
             return;

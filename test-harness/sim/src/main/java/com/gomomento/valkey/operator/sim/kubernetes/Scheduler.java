@@ -37,6 +37,14 @@ final class Scheduler {
                 + (manyPods ? " Too many pods." : " Insufficient memory."));
     }
 
+    /** Returns what the scheduler adds about the full Kubernetes nodes, if the others do not fit either. */
+    String crowding(Collection<String> up) {
+        long full = up.stream()
+                .filter(machine -> podsOf(machine).size() >= podsPerMachine)
+                .count();
+        return full == 0 ? "" : ", " + full + " Too many pods";
+    }
+
     List<Stored> podsOf(String machine) {
         return api.list(Kind.POD).stream()
                 .filter(pod -> pod.pod().state().machine().equals(Optional.of(machine)))

@@ -1,0 +1,142 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.MemberVolume;
+import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what the pod on an old volume is made from. The spec is tried first. A rolling update may have been under way, so the spec may
+ * never have run. If its pod fails, the next one has the image, resources and directives of the volume's last server.
+ */
+record StartSpec(Volume volume, Situation situation) {
+
+    /** On a volume: the fingerprint of the inputs whose pod has failed, and when, in seconds since 1970. */
+    static final String FAILED = Markers.PREFIX + "failed-start";
+
+    /** Kubernetes may need this time to see that the pods of a power cut have ended, and that their room is free. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** The cause of a failure may go away, so the spec gets another try after this time. So does a pod that finds no Kubernetes node. */
+    private static final Duration RETRY = Duration.ofMinutes(5);
+
+    /** Returns the new member on this volume. */
+    KubernetesAction.CreateMember member(KubernetesAction.CreateMember usual, Start start) {
+        ClusterSpec spec = current();
+        return new KubernetesAction.CreateMember(
+                        usual.name(),
+                        usual.shard(),
+                        usual.ordinal(),
+                        usual.replaces(),
+                        spec.withPlacement(StartPlacement.despiteDrain(spec.placement(), volume, situation)),
+                        ServerConfig.template(spec),
+                        usual.aclFile(),
+                        usual.avoids(),
+                        usual.details())
+                .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation)));
+    }
+
+    /** Returns the end of a sentence about the start, if it does not use the spec. */
+    String words() {
+        return earlier().filter(_ -> hasFailed()).isPresent()
+                ? " with the image, resources and directives of its last server, because a pod with the spec's has failed"
+                : "";
+    }
+
+    private ClusterSpec current() {
+        return earlier().filter(_ -> hasFailed()).orElseGet(this::wanted);
+    }
+
+    private ClusterSpec wanted() {
+        return situation
+                .inputs()
+                .templates()
+                .specOf(volume.shard())
+                .withDirectives(situation.inputs().directives().forNew())
+                .withPlacement(StartPlacement.of(volume, situation));
+    }
+
+    /** Returns the spec with the volume's last server, if that differs. */
+    private Optional<ClusterSpec> earlier() {
+        ClusterSpec wanted = wanted();
+        return LastPod.server(volume, situation)
+                .map(wanted::withServer)
+                .filter(earlier -> !ServerConfig.template(earlier).equals(ServerConfig.template(wanted))
+                        || !ServerConfig.directives(earlier).equals(ServerConfig.directives(wanted)));
+    }
+
+    private boolean hasFailed() {
+        String[] words = VolumeNotes.text(volume, FAILED).split(" ", -1);
+        return words.length == 2
+                && words[0].equals(situation.inputs().fingerprint().hex())
+                && Check.isDigits(words[1], 12)
+                && !isOlder(Instant.ofEpochSecond(Long.parseLong(words[1])), RETRY);
+    }
+
+    /** Notes on the volume that the spec's pod was refused, can't start or has ended, or that the other kind of pod has ended, too. */
+    void noteFailure(Outage outage, Draft draft) {
+        if (earlier().isEmpty()) {
+            return;
+        }
+        List<Member> made = outage.members().stream()
+                .filter(member -> member.nodeId().isEmpty()
+                        && member.start().map(Start::volume).equals(Optional.of(volume.name())))
+                .filter(member -> member.pod()
+                        .filter(pod -> !pod.terminating() && isMadeFrom(pod, current()))
+                        .isPresent())
+                .toList();
+        boolean ended = made.stream().anyMatch(Member::ended);
+        if (hasFailed()) {
+            if (ended) {
+                draft.volumes().note(volume, FAILED, "");
+            }
+        } else if (ended
+                || made.stream().anyMatch(member -> member.blocked() && isOlder(member, PATIENCE))
+                || (outage.best().map(Candidate::volume).equals(Optional.of(volume))
+                        && StartRoom.refusalOfStart(outage, situation).isPresent())) {
+            draft.volumes()
+                    .note(
+                            volume,
+                            FAILED,
+                            situation.inputs().fingerprint() + " "
+                                    + situation.now().getEpochSecond());
+        }
+    }
+
+    /** True if a pod can't start, and another one might. */
+    boolean isWorthAnotherPod(Member starting) {
+        PodView pod = starting.pod().orElseThrow();
+        ClusterSpec spec = current();
+        String origin = ServerConfig.origin(spec).hex();
+        return starting.blocked()
+                && (!isMadeFrom(pod, spec)
+                        || !origin.equals(pod.annotations().getOrDefault(Markers.ORIGIN, origin))
+                        || (starting.machine().isEmpty() && isOlder(starting, RETRY)));
+    }
+
+    private static boolean isMadeFrom(PodView pod, ClusterSpec spec) {
+        return pod.template().equals(Optional.of(ServerConfig.template(spec)))
+                && ServerConfig.directives(spec).equals(pod.annotations().get(Markers.DIRECTIVES));
+    }
+
+    private boolean isOlder(Member member, Duration age) {
+        return isOlder(member.pod().orElseThrow().createdAt(), age);
+    }
+
+    private boolean isOlder(Instant time, Duration age) {
+        return time.plus(age).isBefore(situation.now());
+    }
+}

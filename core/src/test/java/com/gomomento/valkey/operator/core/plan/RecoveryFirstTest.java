@@ -1,0 +1,273 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.observe.Machine;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Neither the operator's own pods nor an unfinished change keep a shard from starting on its volume. */
+class RecoveryFirstTest {
+
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final String NO_MEMORY =
+            "0/3 nodes are available: 1 Insufficient memory, 2 node(s) had volume node affinity conflict";
+
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    /** It runs on the Kubernetes node of the first primary. */
+    private final SceneNode neighbour = scene.node(2, 1);
+
+    @Test
+    void anEmptySuccessorGoesWhenItsShardStarts() {
+        SceneNode successor = scene.add(0, 0);
+        successor.replaces = Optional.of(primary.name);
+        world.giveVolume(successor);
+        world.kill(List.of(primary, replica));
+
+        pend(created(world.step()), new PodView.Unschedulable("didn't match pod topology spread constraints"));
+
+        assertThat(deleted(world.step())).containsExactly(successor.name);
+    }
+
+    @Test
+    void aReplicaOfAnotherShardLeavesTheKubernetesNodeOfTheVolumeAndIsNotReplacedMeanwhile() {
+        world.kill(List.of(primary, replica));
+        pend(created(world.step()), new PodView.Unschedulable(NO_MEMORY));
+
+        assertThat(deleted(world.stepAfter(5))).isEmpty();
+        assertThat(deleted(world.stepAfter(15))).as("the note comes first").isEmpty();
+        assertThat(deleted(world.step())).containsExactly(neighbour.name);
+
+        neighbour.vanished();
+        Plan later = world.stepAfter(40);
+
+        assertThat(only(KubernetesAction.CreateMember.class, later)).isEmpty();
+        assertThat(deleted(later)).isEmpty();
+        assertThat(only(KubernetesAction.CreateMember.class, world.stepAfter(120)))
+                .as("the room has not helped")
+                .hasSize(1);
+    }
+
+    @Test
+    void aReplicaStaysIfItsPrimaryLacksTheDataOnDiskOrRoomIsNotTheCause() {
+        world.kill(List.of(primary, replica));
+        SceneNode starting = pend(created(world.step()), new PodView.Unschedulable("had untolerated taint"));
+        world.stepAfter(20);
+
+        assertThat(deleted(world.stepAfter(20))).isEmpty();
+
+        starting.trouble = Optional.of(new PodView.Unschedulable(NO_MEMORY));
+        scene.node(2, 0).appendOnlyFile = Optional.of(VolumeScene.REWRITING);
+
+        assertThat(deleted(world.stepAfter(20))).isEmpty();
+    }
+
+    @Test
+    void underAQuotaThePodOfARollingUpdateGoesBeforeAnyReplica() {
+        SceneNode outdated = scene.node(1, 1);
+        outdated.template = Optional.of("0123456789abcdef");
+        SceneNode successor = scene.add(1, 1).blocked(new PodView.Waiting("ImagePullBackOff", ""));
+        successor.replaces = Optional.of(outdated.name);
+        world.kill(List.of(primary, replica));
+        KubernetesAction.CreateMember member = created(world.step());
+        scene.now = scene.now.plusSeconds(20);
+        refuse(member, "exceeded quota: team, requested: pods=1, used: pods=5, limited: pods=5");
+
+        assertThat(deleted(world.step())).isEmpty();
+        assertThat(deleted(world.step())).containsExactly(successor.name);
+    }
+
+    @Test
+    void aQuotaThatCountsEndedPodsGetsThoseWhoseReadingIsNotNeeded() {
+        world.kill(List.of(primary, replica));
+        refuse(
+                created(world.step()),
+                "exceeded quota: team, requested: count/pods=1, used: count/pods=6, limited: count/pods=6");
+
+        assertThat(only(VolumeAction.DeleteReader.class, world.step()))
+                .extracting(delete -> delete.reader().volume())
+                .containsExactly(volumeOf(replica));
+
+        world.readers.remove(volumeOf(replica));
+        Plan plan = world.stepAfter(20);
+
+        assertThat(only(VolumeAction.Read.class, plan)).isEmpty();
+        assertThat(starts(plan)).extracting(Start::volume).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void aVolumeIsReadAndStartedInTheZoneThatTheSpecHasJustLeft() {
+        scene.placement = inZone("a");
+        world.step();
+        keepPods();
+        scene.placement = inZone("b");
+        primary.died("Error", 137, "");
+        replica.died("Error", 137, "");
+
+        assertThat(only(VolumeAction.Read.class, world.step()))
+                .hasSize(2)
+                .allSatisfy(read -> assertThat(zones(read.placement())).containsExactly("a", "b"));
+
+        world.kill(List.of(primary, replica));
+        KubernetesAction.CreateMember member = created(world.step());
+        pend(member, new PodView.Unschedulable("node(s) had untolerated taint"));
+
+        assertThat(zones(member.spec().placement())).containsExactly("a", "b");
+        assertThat(member.template()).as("it is moved later").isNotEqualTo(ServerConfig.template(scene.spec()));
+        assertThat(deleted(world.stepAfter(60))).isEmpty();
+        assertThat(deleted(world.stepAfter(300))).containsExactly(member.name());
+    }
+
+    @Test
+    void onlyThePodsOfAVolumeOnACordonedKubernetesNodeTolerateThat() {
+        Machine cordoned =
+                new Machine(Map.of("kubernetes.io/hostname", primary.machine), List.of(Machine.Taint.CORDON));
+        scene.machines.put(primary.machine, cordoned);
+        primary.died("Error", 137, "");
+        replica.died("Error", 137, "");
+
+        assertThat(only(VolumeAction.Read.class, world.step()))
+                .filteredOn(read -> cordoned.admits(read.placement().tolerations()))
+                .extracting(read -> read.volume().name())
+                .containsExactly(volumeOf(primary));
+
+        world.kill(List.of(primary, replica));
+
+        assertThat(cordoned.admits(created(world.step()).spec().placement().tolerations()))
+                .isTrue();
+    }
+
+    @Test
+    void anImageThatHasNeverRunGivesWayToTheVolumesLast() {
+        KubernetesAction.CreateMember first = startDuringUpdate();
+        SceneNode failing = pend(first, new PodView.Waiting("ImagePullBackOff", "not found"));
+
+        assertThat(first.spec().server().image()).endsWith(":9.1.99");
+        assertThat(deleted(world.stepAfter(5))).isEmpty();
+        world.stepAfter(10);
+        assertThat(deleted(world.step())).containsExactly(failing.name);
+
+        scene.nodes.remove(failing);
+        Plan plan = world.step();
+
+        assertThat(created(plan).spec().server().image()).isEqualTo(primary.image);
+        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("of its last server"));
+    }
+
+    @Test
+    void theLastServerIsAlsoTriedAfterACrashButNotWithANoteThatSomebodyHasChanged() {
+        SceneNode failing =
+                pend(startDuringUpdate(), new PodView.Waiting("", "")).died("OOMKilled", 137, "");
+        world.step();
+        scene.nodes.remove(failing);
+
+        assertThat(created(world.stepAfter(5)).spec().server().image()).isEqualTo(primary.image);
+
+        Volume sound = world.volume(primary);
+        SortedMap<String, String> notes = new TreeMap<>(sound.annotations());
+        notes.replaceAll((_, text) -> text.replace("docker.io/valkey", "example.com/other"));
+        world.volumes.put(
+                sound.name(),
+                new Volume(
+                        sound.name(),
+                        sound.uid(),
+                        sound.version(),
+                        sound.shard(),
+                        sound.owner(),
+                        true,
+                        false,
+                        sound.className(),
+                        sound.requestedBytes(),
+                        sound.capacityBytes(),
+                        notes,
+                        Optional.empty()));
+
+        assertThat(created(world.step()).spec().server().image()).isEqualTo("docker.io/valkey/valkey:9.1.99");
+    }
+
+    /** All servers end just after the image was changed. Returns the first pod for shard 0. */
+    private KubernetesAction.CreateMember startDuringUpdate() {
+        keepPods();
+        scene.version = "9.1.99";
+        world.kill(scene.nodes);
+        return created(world.step());
+    }
+
+    /** The pods stay as they were made, whatever becomes of the spec. */
+    private void keepPods() {
+        scene.nodes.forEach(node -> {
+            node.annotations = Optional.of(node.pod().orElseThrow().annotations());
+            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+        });
+    }
+
+    /** Plays Kubernetes: the ended pods are gone, and the new one does not start. */
+    private SceneNode pend(KubernetesAction.CreateMember member, PodView.Trouble why) {
+        SceneNode node = planned(member).blocked(why);
+        node.podExists = true;
+        node.machine = why instanceof PodView.Unschedulable ? "" : primary.machine;
+        node.createdAt = scene.now;
+        node.template = Optional.of(member.template().hex());
+        node.annotations = Optional.of(member.annotations());
+        node.details = node.details.withVolume(Optional.of(volumeOf(primary)));
+        return node;
+    }
+
+    private SceneNode planned(KubernetesAction.CreateMember member) {
+        scene.nodes.stream().filter(node -> node.phase == PodView.Phase.FAILED).forEach(SceneNode::vanished);
+        SceneNode node = new SceneNode(scene, 0, member.ordinal(), member.name()).vanished();
+        node.noted = false;
+        node.replaces = member.replaces();
+        scene.nodes.add(node);
+        return node;
+    }
+
+    private void refuse(KubernetesAction.CreateMember member, String words) {
+        planned(member);
+        scene.ledger = scene.ledger.withResults(
+                new TreeMap<>(Map.of(member.key(), new Ledger.Refusal(words, true, 5, scene.now.plusSeconds(10)))),
+                scene.ledger.pending(),
+                scene.ledger.directives());
+    }
+
+    private static KubernetesAction.CreateMember created(Plan plan) {
+        return only(KubernetesAction.CreateMember.class, plan).getFirst();
+    }
+
+    private static List<NodeName> deleted(Plan plan) {
+        return only(KubernetesAction.DeletePod.class, plan).stream()
+                .map(KubernetesAction.DeletePod::name)
+                .toList();
+    }
+
+    private static Placement inZone(String zone) {
+        return new Placement(List.of(zone), ZoneSpread.REQUIRED, Map.of(), List.of());
+    }
+
+    private static List<String> zones(Placement placement) {
+        return Stream.of("a", "b", "c")
+                .filter(zone -> new Machine(Map.of(ZONE, zone), List.of()).matches(placement))
+                .toList();
+    }
+}

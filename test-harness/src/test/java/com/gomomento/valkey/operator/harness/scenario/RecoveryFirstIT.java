@@ -1,0 +1,117 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A shard with volumes ends in the middle of a change, and comes back without a person. */
+@ScenarioTest
+class RecoveryFirstIT {
+
+    private static final Duration LIMIT = Claims.LIMIT;
+
+    @Test
+    @LeavesOperatorAlone
+    void theEmptySuccessorOfThePrimaryDoesNotKeepItsZone(Scenario scenario) {
+        Claims claims = Claims.create(
+                scenario,
+                scenario.plainConfig(),
+                1,
+                1,
+                Map.of("placement", Map.of("zones", List.of("zone-a", "zone-b"), "zoneSpread", "required")));
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod primary = shop.member(0, true);
+
+        scenario.change(ValkeyKind.CONFIG, scenario.plainConfig(), Map.of("valkey", Map.of("databases", "3")));
+        String successor = Patience.untilFound(
+                LIMIT,
+                "the primary's successor",
+                () -> shop.records().stream()
+                        .filter(node -> Json.tree(node)
+                                .at("/spec/replaces")
+                                .asText()
+                                .equals(primary.getMetadata().getName()))
+                        .map(node -> node.getMetadata().getName())
+                        .filter(shop.podNames()::contains)
+                        .findFirst());
+        List<Pod> copies = shop.livePods().stream()
+                .filter(pod -> !pod.getMetadata().getName().equals(successor))
+                .toList();
+        scenario.faults().killTogether(copies);
+
+        claims.awaitGone(Set.of(primary.getMetadata().getName()));
+        claims.settled();
+        canaries.assertAll();
+        assertThat(scenario.history().statuses("shop"))
+                .anyMatch(view -> view.conditions().contains("StartedFromVolume=True"))
+                .noneMatch(view -> view.conditions().contains("DataLost=True"));
+        assertThat(shop.livePods())
+                .extracting(pod -> pod.getSpec().getNodeName())
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    @LeavesOperatorAlone
+    void aStalledUpdateToAnotherZoneAndAMissingImageGivesUpItsQuota(Scenario scenario) {
+        Claims claims = Claims.create(
+                scenario, scenario.plainConfig(), 1, 0, Map.of("placement", Map.of("zones", List.of("zone-a"))));
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod only = shop.member(0, true);
+        shop.patch(Map.of(
+                "configRef",
+                scenario.config("mistyped", scenario.image("9.1.99"), Map.of()),
+                "placement",
+                Map.of("zones", List.of("zone-z"))));
+        shop.awaitMessage("cannot be scheduled", LIMIT);
+        scenario.faults().limitPods(1);
+
+        scenario.faults().kill(only);
+
+        claims.awaitGone(Set.of(only.getMetadata().getName()));
+        awaitStart(claims);
+        canaries.assertAll();
+        assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
+    @Test
+    @DisturbsKubernetes
+    void aVolumeOnACordonedKubernetesNodeIsStartedAndItsShardThenLeaves(Scenario scenario) {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 0, Map.of());
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod only = shop.member(0, true);
+        String node = only.getSpec().getNodeName();
+
+        scenario.faults().freeze(only);
+        scenario.faults().cordon(node, true);
+        try {
+            scenario.faults().kill(only);
+            scenario.check(shop).replaced(only, LIMIT);
+            assertThat(shop.member(0, true).getSpec().getNodeName()).isNotEqualTo(node);
+        } finally {
+            scenario.faults().cordon(node, false);
+        }
+
+        canaries.assertAll();
+        assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
+    private static void awaitStart(Claims claims) {
+        Patience.until(
+                LIMIT,
+                "the shard to serve from its volume",
+                () -> !claims.condition("StartedFromVolume").isEmpty()
+                        && claims.cluster().view().slotsAssigned() == 16_384);
+    }
+}

@@ -118,6 +118,9 @@ spec:
                 clusterUID:
                   type: string
                   description: UID of the ValkeyCluster. It tells this cluster from a later one with the same name.
+                ancestry:
+                  type: string
+                  description: The operator's note of the earlier clusters whose data that ValkeyCluster continues.
                 failures:
                   type: integer
                   format: int32

@@ -90,7 +90,11 @@ final class Snapshots {
         ClusterDeclaration cluster = present.declaration();
         return switch (volumes.addTo(backups.addTo(present.view(), cluster), cluster)) {
             case Decoded.Usable<KubernetesView>(KubernetesView view) ->
-                new Present(cluster, catalog, objects.addTo(view, cluster, left), present.published());
+                new Present(
+                        cluster,
+                        catalog,
+                        backups.addAncestorsTo(objects.addTo(view, cluster, left), cluster),
+                        present.published());
             case Decoded.Unusable<KubernetesView>(String sentence) ->
                 new Obscured(cluster, present.published(), sentence);
         };

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.backup;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,8 +33,23 @@ public record BackupStatus(
         FAILED
     }
 
-    /** Which cluster it is of, and where it is kept. */
-    public record Origin(String clusterUid, Store store) {}
+    /**
+     * Which cluster it is of, and where it is kept.
+     *
+     * @param ancestors those of that cluster. A cluster that is restored from the backup inherits them.
+     */
+    public record Origin(String clusterUid, Store store, List<Ancestry.Ancestor> ancestors) {
+
+        /** Copies the list. */
+        public Origin {
+            ancestors = List.copyOf(ancestors);
+        }
+
+        /** Creates the origin of a backup whose cluster began empty. */
+        public Origin(String clusterUid, Store store) {
+            this(clusterUid, store, List.of());
+        }
+    }
 
     /** What it holds. */
     public record Content(Instant takenAt, long keys, long bytes) {}

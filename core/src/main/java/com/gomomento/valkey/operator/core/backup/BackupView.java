@@ -3,14 +3,17 @@ package com.gomomento.valkey.operator.core.backup;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The ValkeyBackups and movers that concern one cluster.
  *
  * @param backups those whose {@code clusterRef} is its name, the oldest first
- * @param referred the one that {@code spec.bootstrap.restore.backupRef} names
+ * @param referred the one that {@code spec.bootstrap.restore} names, in {@code backupRef} or in {@code name}
+ * @param ofAncestors the good ones of the clusters with other names in its {@link Ancestry}
  */
-public record BackupView(List<Backup> backups, Optional<Backup> referred, List<Mover> movers) {
+public record BackupView(
+        List<Backup> backups, Optional<Backup> referred, List<Mover> movers, List<Backup> ofAncestors) {
     /** There are none. */
     public static final BackupView NONE = new BackupView(List.of(), Optional.empty(), List.of());
 
@@ -22,6 +25,21 @@ public record BackupView(List<Backup> backups, Optional<Backup> referred, List<M
     public BackupView {
         backups = backups.stream().sorted(Backup.BY_AGE).toList();
         movers = List.copyOf(movers);
+        ofAncestors = ofAncestors.stream().sorted(Backup.BY_AGE).toList();
+    }
+
+    /** Creates a view without the backups of other clusters. */
+    public BackupView(List<Backup> backups, Optional<Backup> referred, List<Mover> movers) {
+        this(backups, referred, movers, List.of());
+    }
+
+    /** Returns its own backups and those of its ancestors, the oldest first. */
+    public List<Backup> all() {
+        return ofAncestors.isEmpty()
+                ? backups
+                : Stream.concat(backups.stream(), ofAncestors.stream())
+                        .sorted(Backup.BY_AGE)
+                        .toList();
     }
 
     /** True while a mover exists, or a backup still needs one. */

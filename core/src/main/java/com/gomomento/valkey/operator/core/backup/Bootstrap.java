@@ -5,12 +5,28 @@ import java.util.Optional;
 
 /** {@code spec.bootstrap}: where the first data of a new cluster comes from. */
 public sealed interface Bootstrap {
+
+    /** Returns the name of the backup that is restored; empty for plain files and for an import. */
+    default Optional<String> backupName() {
+        return switch (this) {
+            case FromBackup named -> Optional.of(named.name());
+            case FromStore stored -> Optional.of(stored.name());
+            case FromFiles _, Import _ -> Optional.empty();
+        };
+    }
     /**
      * A ValkeyBackup in the cluster's namespace.
      *
      * @param serviceAccountName in place of the one with which the backup was taken
      */
-    record FromBackup(String name, Optional<String> serviceAccountName) implements Bootstrap {}
+    record FromBackup(String name, Optional<String> serviceAccountName) implements Bootstrap {
+
+        /** Returns the store from which that backup is read, once it is Completed. */
+        public Store store(Backup backup) {
+            Store kept = backup.status().origin().orElseThrow().store();
+            return new Store(kept.place(), serviceAccountName.or(kept::serviceAccountName));
+        }
+    }
 
     /** A backup of which only the files are left. */
     record FromStore(Store store, String name) implements Bootstrap {}

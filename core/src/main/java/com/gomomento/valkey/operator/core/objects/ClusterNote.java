@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.objects;
 
+import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -22,15 +23,22 @@ import java.util.stream.Stream;
  * @param shards the size that autoscaling has chosen
  * @param bootstrap fingerprint of the source in {@code spec.bootstrap}; empty text without that field
  * @param earlier the UIDs of the clusters that it has continued, the latest first. Their backups have its data.
+ * @param ancestry where its data comes from, also by way of volumes and restores
  */
 public record ClusterNote(
-        String name, String uid, boolean served, Optional<Integer> shards, String bootstrap, List<String> earlier) {
+        String name,
+        String uid,
+        boolean served,
+        Optional<Integer> shards,
+        String bootstrap,
+        List<String> earlier,
+        Ancestry ancestry) {
 
     /** The name of the annotation. */
     public static final String ANNOTATION = Markers.PREFIX + "cluster";
 
     private static final int MOST_EARLIER = 4;
-    private static final int LONGEST = 1024;
+    private static final int LONGEST = 16_384;
     private static final Pattern SPACE = Pattern.compile("\\s+");
 
     /** Keeps the latest of the earlier clusters. */
@@ -38,7 +46,18 @@ public record ClusterNote(
         earlier = earlier.stream().distinct().limit(MOST_EARLIER).toList();
     }
 
-    /** Returns the note of a cluster as it is now. */
+    /** Creates a note without an ancestry. */
+    public ClusterNote(
+            String name, String uid, boolean served, Optional<Integer> shards, String bootstrap, List<String> earlier) {
+        this(name, uid, served, shards, bootstrap, earlier, Ancestry.NONE);
+    }
+
+    /** Returns a copy with another ancestry, as far as the annotation can hold it. */
+    public ClusterNote with(Ancestry other) {
+        return new ClusterNote(name, uid, served, shards, bootstrap, earlier, Ancestry.parse(other.text()));
+    }
+
+    /** Returns the note of a cluster as it is now, without its ancestry. */
     public static ClusterNote of(ClusterDeclaration cluster, ObjectView view, boolean served) {
         return new ClusterNote(
                 cluster.key().name(),
@@ -70,7 +89,8 @@ public record ClusterNote(
                 words.getOrDefault("bootstrap", ""),
                 Stream.of(words.getOrDefault("earlier", "").split(","))
                         .filter(id -> !id.isEmpty())
-                        .toList()));
+                        .toList(),
+                Ancestry.parse(words.getOrDefault("ancestry", ""))));
     }
 
     /** Returns the value of the annotation. */
@@ -81,7 +101,8 @@ public record ClusterNote(
                         "served=" + served,
                         "shards=" + shards.map(String::valueOf).orElse(""),
                         "bootstrap=" + bootstrap,
-                        "earlier=" + String.join(",", earlier))
+                        "earlier=" + String.join(",", earlier),
+                        "ancestry=" + ancestry.text())
                 .filter(word -> !word.endsWith("="))
                 .collect(Collectors.joining(" "));
     }

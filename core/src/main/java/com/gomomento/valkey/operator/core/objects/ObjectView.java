@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.objects;
 
+import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.load.Autoscaling;
 import java.time.Instant;
@@ -59,6 +60,17 @@ public record ObjectView(
                         .map(note -> Stream.concat(Stream.of(note.uid()), note.earlier().stream())
                                 .toList()))
                 .orElse(List.of());
+    }
+
+    /** Returns what the notes say of where the cluster's data comes from. */
+    public Ancestry ancestry(ClusterDeclaration cluster) {
+        Ancestry noted = notes(cluster)
+                .filter(note -> note.uid().equals(cluster.uid()))
+                .findFirst()
+                .or(() -> predecessor(cluster).filter(note -> note.isContinuedBy(cluster)))
+                .map(ClusterNote::ancestry)
+                .orElse(Ancestry.NONE);
+        return Ancestry.of(cluster.key().name(), earlier(cluster)).plus(noted);
     }
 
     /** The ConfigMap's note comes first. That of the ValkeyCluster may be an old one that somebody keeps in Git. */

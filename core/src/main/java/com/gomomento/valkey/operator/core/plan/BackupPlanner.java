@@ -5,17 +5,20 @@ import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.backup.Expiry;
 import com.gomomento.valkey.operator.core.plan.backup.Movers;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Decides what is written for backups, restores and imports after a plan has run. A pure function. It acts only on the status that was
@@ -74,6 +77,24 @@ public final class BackupPlanner {
                 .filter(backup -> !backup.note().written())
                 .forEach(backup -> actions.add(new BackupAction.WriteStatus(backup, backup.status())));
         return actions;
+    }
+
+    /**
+     * Returns the view with {@link BackupView#ofAncestors}. An adapter calls this last, when the view has backups, volumes and objects.
+     *
+     * @param backupsOf gives the ValkeyBackups of the cluster's namespace that have a name as their {@code clusterRef}
+     */
+    public static KubernetesView withBackupsOfAncestors(
+            KubernetesView view, ClusterDeclaration cluster, Function<String, List<Backup>> backupsOf) {
+        List<Backup> others = DataHistory.otherClusters(cluster, view).stream()
+                .flatMap(name -> backupsOf.apply(name).stream())
+                .filter(Backup::isGood)
+                .toList();
+        return view.details()
+                .backups()
+                .filter(_ -> !others.isEmpty())
+                .map(own -> view.withBackups(new BackupView(own.backups(), own.referred(), own.movers(), others)))
+                .orElse(view);
     }
 
     /** Returns the writes for ValkeyBackups whose cluster does not exist. */

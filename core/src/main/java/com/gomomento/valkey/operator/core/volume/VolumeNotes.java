@@ -35,6 +35,9 @@ public final class VolumeNotes {
     /** The UID of the deleted ValkeyCluster that has left the volume, if this cluster has taken it over. */
     public static final String LEFT_BY = PREFIX + "left-by";
 
+    /** Where the data of the cluster that uses the volume comes from, as {@code Ancestry} writes it. It is missing if the cluster began empty. */
+    public static final String ANCESTRY = PREFIX + "ancestry";
+
     /** The highest epoch that its earlier server had heard of, if another server was started on the volume. */
     public static final String EARLIER_EPOCH = PREFIX + "earlier-epoch";
 

@@ -17,6 +17,10 @@ import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.objects.ClusterNote;
+import com.gomomento.valkey.operator.core.objects.ObjectRef;
+import com.gomomento.valkey.operator.core.objects.ObjectView;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Instant;
@@ -30,7 +34,12 @@ final class BackupScene {
 
     final List<Backup> backups = new ArrayList<>();
     final List<Mover> movers = new ArrayList<>();
+    final List<MoverTask> tasks = new ArrayList<>();
     Scene scene;
+
+    /** The note on the ConfigMap. Without one, the adapter gives no view of objects. */
+    Optional<ClusterNote> note = Optional.empty();
+
     DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(BackupSpec.of(STORE)));
     boolean usersAreInForce = true;
     Optional<ClusterStatus> published;
@@ -70,7 +79,7 @@ final class BackupScene {
         Observation seen = input.observation();
         List<NodeName> proven = usersAreInForce ? List.copyOf(seen.reports().keySet()) : List.of();
         Observation observation = new Observation(
-                seen.kubernetes()
+                withNote(seen.kubernetes())
                         .withBackups(new BackupView(backups, backups.stream().findFirst(), movers)),
                 seen.reports(),
                 new AccessReport(
@@ -85,6 +94,10 @@ final class BackupScene {
                 .map(status -> BackupPlanner.actions(declaration, observation, status, plan, plan.ledger(), scene.now))
                 .orElse(List.of());
         writes.forEach(this::write);
+        VolumeScene.only(ObjectAction.Mark.class, plan).stream()
+                .flatMap(mark ->
+                        mark.change().annotations().getOrDefault(ClusterNote.ANNOTATION, Optional.empty()).stream())
+                .forEach(text -> note = ClusterNote.parse(text));
         published = Optional.of(plan.status());
         scene.now = scene.now.plusSeconds(1);
         return plan;
@@ -107,7 +120,19 @@ final class BackupScene {
         return published.orElseThrow().details().fill().orElseThrow();
     }
 
+    private KubernetesView withNote(KubernetesView view) {
+        ObjectView.Config config =
+                new ObjectView.Config(new ObjectRef(ObjectRef.Kind.CONFIG_MAP, "config", "uid", "1"), note);
+        return note.isEmpty()
+                ? view
+                : view.withObjects(
+                        new ObjectView(Scene.NOW, Optional.empty(), Optional.of(config), List.of(), false, List.of()));
+    }
+
     private void write(BackupAction action) {
+        if (action instanceof BackupAction.Start(MoverTask task)) {
+            tasks.add(task);
+        }
         switch (action) {
             case BackupAction.Create(String name) -> add(name, scene.now, BackupStatus.NEW);
             case BackupAction.WriteStatus(Backup old, BackupStatus status) ->

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
@@ -35,7 +36,12 @@ final class BackupDecoder {
                 new BackupStatus(
                         status.word("state", words(BackupStatus.State.values())).orElse(BackupStatus.State.PENDING),
                         status.text("message").orElse(""),
-                        status.text("clusterUID").map(uid -> new BackupStatus.Origin(uid, BackupFields.store(status))),
+                        status.text("clusterUID")
+                                .map(uid -> new BackupStatus.Origin(
+                                        uid,
+                                        BackupFields.store(status),
+                                        Ancestry.parse(status.text("ancestry").orElse(""))
+                                                .ancestors())),
                         status.time("takenAt")
                                 .map(at -> new BackupStatus.Content(at, count(status, "keys"), count(status, "bytes"))),
                         status.integer("failures").orElse(0),

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
@@ -47,6 +48,10 @@ public final class BackupEncoder {
         json.put("state", word(status.state()));
         put(json, "message", text(status.message()));
         put(json, "clusterUID", status.origin().map(BackupStatus.Origin::clusterUid));
+        put(
+                json,
+                "ancestry",
+                status.origin().flatMap(origin -> text(new Ancestry(origin.ancestors(), Optional.empty()).text())));
         put(json, "store", store.map(known -> place(known.place())));
         put(json, "serviceAccountName", store.flatMap(Store::serviceAccountName));
         put(json, "location", store.map(known -> known.location(name)));

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
@@ -57,9 +58,8 @@ public final class BackupViews implements AutoCloseable {
         ClusterKey key = cluster.key();
         Optional<Backup> referred = cluster.details()
                 .bootstrap()
-                .flatMap(asked -> asked instanceof Bootstrap.FromBackup named
-                        ? mirror.backups.get(new ObjectName(key.namespace(), named.name()))
-                        : Optional.empty())
+                .flatMap(Bootstrap::backupName)
+                .flatMap(name -> mirror.backups.get(new ObjectName(key.namespace(), name)))
                 .flatMap(backup -> Mirror.readable(backup.value()));
         List<Mover> movers = mirror.movers.ownedBy(key.namespace(), cluster.uid()).stream()
                 .flatMap(pod ->
@@ -67,6 +67,14 @@ public final class BackupViews implements AutoCloseable {
                 .map(mover -> withLastLine(mover, key))
                 .toList();
         return view.withBackups(new BackupView(mirror.backupsOf(key), referred, movers));
+    }
+
+    /** Returns the view with the backups of the clusters whose data this one continues. It must be complete otherwise. */
+    public KubernetesView addAncestorsTo(KubernetesView view, ClusterDeclaration cluster) {
+        return BackupPlanner.withBackupsOfAncestors(
+                view,
+                cluster,
+                name -> mirror.backupsOf(new ClusterKey(cluster.key().namespace(), name)));
     }
 
     @Override

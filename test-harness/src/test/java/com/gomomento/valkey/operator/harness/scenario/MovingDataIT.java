@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,6 +82,21 @@ class MovingDataIT {
                     "the mover to go",
                     () -> backups.mover("fresh-restore").isEmpty());
             scenario.check(fresh).calmWithin(LIMIT, Duration.ofSeconds(3));
+
+            // Only the operator's note still knows where the files are.
+            Map<String, Object> later = new HashMap<>();
+            later.put("bootstrap", null);
+            later.put("backup", Map.of("store", backups.volume(), "onShardLoss", "Restore"));
+            fresh.patch(later);
+            scenario.check(fresh).settled(LIMIT);
+            scenario.faults().kill(fresh.member(1, true));
+            Patience.until(
+                    LIMIT,
+                    "the refill",
+                    () -> backups.condition(fresh, "DataLost").contains("the lost slots"));
+            scenario.check(fresh).settled(LIMIT);
+            assertThat(backups.condition(fresh, "DataLost")).contains("the data of backup good, which was taken at");
+            fresh.canaries().assertAll();
         }
     }
 

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -125,7 +126,8 @@ public final class BackupRuns {
         if (backup.status().origin().isEmpty()) {
             BackupStatus.Origin origin = new BackupStatus.Origin(
                     situation.declaration().uid(),
-                    situation.declaration().details().backup().orElseThrow().store());
+                    situation.declaration().details().backup().orElseThrow().store(),
+                    DataHistory.ancestry(situation).ancestors());
             write(
                     backup,
                     new BackupStatus(

@@ -1,12 +1,14 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
-import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Words that backups, restores and imports share. */
@@ -33,18 +35,28 @@ final class BackupWords {
     }
 
     /** Returns the sentence by which the condition {@code DataLost} says how old the data of a refill is. */
-    static String age(Backup backup, Situation situation) {
+    static String age(FillSource.Known source, Situation situation) {
+        List<String> files = source.job() instanceof MoverTask.Restore restore ? restore.files() : List.of();
+        return "the lost slots get the data of " + source(source.name(), files)
+                + source.takenAt().map(at -> age(at, situation)).orElse("");
+    }
+
+    /** Returns a name for a backup, or for the plain files that a cluster began with. */
+    static String source(Optional<String> backup, List<String> files) {
+        return backup.map(name -> "backup " + name)
+                .orElseGet(() -> "the first restore (" + Count.of(files.size(), "RDB file") + ")");
+    }
+
+    private static String age(Instant takenAt, Situation situation) {
         Instant loss = situation
                 .cluster()
                 .published()
                 .flatMap(status -> status.details().backup())
                 .flatMap(BackupSummary::lastLoss)
                 .orElse(situation.now());
-        long seconds =
-                Math.max(0, Duration.between(backup.takenOrCreatedAt(), loss).toSeconds());
+        long seconds = Math.max(0, Duration.between(takenAt, loss).toSeconds());
         String age = seconds < 120 ? seconds + " s" : seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
-        return "the lost slots get the data of backup " + backup.name() + ", which was taken at "
-                + backup.takenOrCreatedAt() + ", " + age + " before the loss";
+        return ", which was taken at " + takenAt + ", " + age + " before the loss";
     }
 
     /** Returns why the API server has lately refused an action. */

@@ -28,6 +28,8 @@ public final class Expiry {
         Stream<BackupAction> expired = cluster.details().backup().stream()
                 // A refill may need any of them, and the status may not have the time of the loss yet.
                 .filter(_ -> status.unfinishedFill().isEmpty())
+                // The backups of ancestors stay. Others may continue their data, too, and their losses are not known
+                // here.
                 .flatMap(spec -> expired(spec.retention(), view.good(cluster.uid()), status, now))
                 .map(backup -> new BackupAction.WriteStatus(
                         backup,
@@ -69,7 +71,10 @@ public final class Expiry {
 
     /** Returns the store of a backup that has run. If the spec still names that place, its credentials are the newer ones. */
     static Store store(Backup backup, ClusterDeclaration cluster) {
-        Store kept = backup.status().origin().orElseThrow().store();
+        return store(backup.status().origin().orElseThrow().store(), cluster);
+    }
+
+    static Store store(Store kept, ClusterDeclaration cluster) {
         return cluster.details()
                 .backup()
                 .map(BackupSpec::store)

@@ -109,12 +109,20 @@ public final class FillRule implements Rule {
                 // Clients wait for lost slots. Nobody waits for a new cluster as urgently.
                 boolean settled = fill.lost().isPresent() || draft.reasons().isEmpty();
                 Fill after = new FillAttempts(source, layout, situation).next(fill, settled);
-                if (fill.lost().isPresent() && !after.backup().equals(fill.backup())) {
-                    draft.lost(BackupWords.age(source.backup().orElseThrow(), situation));
+                if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
+                    draft.lost(BackupWords.age(source, situation));
                 }
                 yield after;
             }
         };
+    }
+
+    /** Plain files have no name, so they are told of with each attempt that follows no failure. */
+    private static boolean beginsWithAnotherSource(Fill before, Fill after) {
+        return !after.backup().equals(before.backup())
+                || (after.backup().isEmpty()
+                        && after.attempt().number() != before.attempt().number()
+                        && after.attempt().failures() == 0);
     }
 
     private static void tell(Fill fill, Situation situation, Draft draft) {

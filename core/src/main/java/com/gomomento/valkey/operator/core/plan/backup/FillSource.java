@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
+import com.gomomento.valkey.operator.core.backup.Ancestry;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupView;
@@ -7,12 +8,12 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.Store;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +23,9 @@ sealed interface FillSource {
      * The source is known.
      *
      * @param what the work, such as {@code restoring backup nightly}
+     * @param takenAt how old the data is, if that is known
      */
-    record Known(MoverTask.Job job, String what, Optional<Backup> backup) implements FillSource {
+    record Known(MoverTask.Job job, String what, Optional<Instant> takenAt) implements FillSource {
         Optional<String> name() {
             return job instanceof MoverTask.Restore restore ? restore.name() : Optional.empty();
         }
@@ -44,38 +46,53 @@ sealed interface FillSource {
             return new Awaited(BackupView.UNREADABLE);
         }
         return fill.lost()
-                .map(lost -> ofRefill(lost.slots(), fill, view.get(), situation))
+                .map(lost -> ofRefill(lost.slots(), fill, situation))
                 .or(() -> situation.declaration().details().bootstrap().map(asked -> ofBootstrap(asked, view.get())))
                 .orElseGet(() -> new Awaited("spec.bootstrap was removed before all data had arrived;"
                         + " delete the cluster and create it again"));
     }
 
-    private static FillSource ofRefill(SlotSet slots, Fill fill, BackupView view, Situation situation) {
+    private static FillSource ofRefill(SlotSet slots, Fill fill, Situation situation) {
         if (Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.WAIT) {
             return new Awaited(
                     slots.size() + " lost slots are closed to clients, because spec.backup.onShardLoss is Wait;"
                             + " set it to Restore or Empty");
         }
-        ClusterDeclaration cluster = situation.declaration();
-        List<String> clusters = new ArrayList<>(List.of(cluster.uid()));
-        situation
-                .cluster()
-                .kubernetes()
-                .details()
-                .objects()
-                .ifPresent(objects -> clusters.addAll(objects.earlier(cluster)));
-        List<Backup> good = view.good(clusters);
+        Optional<Ancestry.Source> first = DataHistory.ancestry(situation).source();
+        List<Backup> good = DataHistory.goodBackups(situation);
+        String what = "restoring " + slots.size() + " lost slots from ";
         // A second attempt keeps the keys of the first, so it reads the same backup if it can.
         return good.stream()
                 .filter(backup -> fill.backup().equals(Optional.of(backup.name())))
                 .findFirst()
                 .or(() -> good.stream().findFirst())
                 .<FillSource>map(backup -> new Known(
-                        restore(backup, Expiry.store(backup, situation.declaration()), slots),
-                        "restoring " + slots.size() + " lost slots from backup " + backup.name(),
-                        Optional.of(backup)))
+                        restore(backup, store(backup, first, situation), slots),
+                        what + "backup " + backup.name(),
+                        Optional.of(backup.takenOrCreatedAt())))
+                // Files without a ValkeyBackup are older than every backup that was taken of their data.
+                .or(() -> first.filter(source -> !source.listed())
+                        .map(source -> new Known(
+                                new MoverTask.Restore(
+                                        Expiry.store(source.store(), situation.declaration()),
+                                        source.name(),
+                                        Optional.empty(),
+                                        source.files(),
+                                        slots),
+                                what + BackupWords.source(source.name(), source.files()),
+                                source.takenAt())))
                 .orElseGet(() ->
                         new None("the lost slots come back empty, because the cluster has no Completed ValkeyBackup"));
+    }
+
+    /** The credentials with which an ancestor wrote a backup may be gone. Those with which this cluster was restored have worked since. */
+    private static Store store(Backup backup, Optional<Ancestry.Source> first, Situation situation) {
+        Store kept = backup.status().origin().orElseThrow().store();
+        Store worked = first.filter(source -> source.store().isSamePlace(kept)
+                        && !backup.isOf(situation.declaration().uid()))
+                .map(Ancestry.Source::store)
+                .orElse(kept);
+        return Expiry.store(worked, situation.declaration());
     }
 
     private static FillSource ofBootstrap(Bootstrap asked, BackupView view) {
@@ -94,6 +111,7 @@ sealed interface FillSource {
                         Optional.empty());
             case Bootstrap.FromBackup named ->
                 view.referred()
+                        .filter(backup -> backup.name().equals(named.name()))
                         .map(backup -> ofBackup(backup, named))
                         .orElseGet(() -> new Awaited("spec.bootstrap.restore.backupRef is " + named.name()
                                 + ", but this namespace has no such ValkeyBackup"));
@@ -108,10 +126,10 @@ sealed interface FillSource {
                             : "ValkeyBackup " + backup.name()
                                     + " has failed or expired; name another one in spec.bootstrap.restore.backupRef");
         }
-        Store kept = backup.status().origin().orElseThrow().store();
-        Store store = new Store(kept.place(), named.serviceAccountName().or(kept::serviceAccountName));
         return new Known(
-                restore(backup, store, SlotSet.EMPTY), "restoring backup " + backup.name(), Optional.of(backup));
+                restore(backup, named.store(backup), SlotSet.EMPTY),
+                "restoring backup " + backup.name(),
+                Optional.of(backup.takenOrCreatedAt()));
     }
 
     private static MoverTask.Restore restore(Backup backup, Store store, SlotSet slots) {

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class ClusterNoteRule implements Rule {
                 || (!served && cluster.details().bootstrap().isEmpty())) {
             return;
         }
-        ClusterNote note = ClusterNote.of(cluster, view, served);
+        ClusterNote note = ClusterNote.of(cluster, view, served).with(DataHistory.ancestry(situation));
         Marks.Change change = Marks.Change.setting(Metadata.of(Map.of(), Map.of(ClusterNote.ANNOTATION, note.text())));
         Stream.of(
                         view.config()
@@ -74,7 +75,8 @@ public final class ClusterNoteRule implements Rule {
         if (!draft.fill().lost().isEmpty()
                 && Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY
                 && backups.good(situation.declaration().uid()).isEmpty()) {
-            backups.good(earlier).stream()
+            DataHistory.goodBackups(situation).stream()
+                    .filter(backups.backups()::contains)
                     .findFirst()
                     .ifPresent(
                             backup -> draft.lost(

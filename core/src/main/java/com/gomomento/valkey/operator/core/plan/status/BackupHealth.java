@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,8 +40,7 @@ final class BackupHealth {
                 && situation.declaration().details().backup().isEmpty()) {
             return Optional.empty();
         }
-        Optional<Backup> newest =
-                view.good(situation.declaration().uid()).stream().findFirst();
+        Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
         boolean loses = !(draft.givenUp().isEmpty()
                         && draft.fill().lost().isEmpty()
                         && (!draft.volumes().recovers() || draft.losses().isEmpty()))
@@ -82,7 +82,7 @@ final class BackupHealth {
                 .flatMap(spec -> spec.fault()
                         .or(() -> Optional.of(BackupView.UNREADABLE).filter(_ -> view.isEmpty()))
                         .map(sentence -> failing("Misconfigured", sentence))
-                        .or(() -> failed(view.orElseThrow(), situation).map(sentence -> failing("Failed", sentence)))
+                        .or(() -> failed(situation).map(sentence -> failing("Failed", sentence)))
                         .or(() -> overdue(spec, view.orElseThrow(), situation.now())
                                 .or(() -> summary.flatMap(BackupSummary::next).flatMap(due -> missed(due, situation)))
                                 .map(sentence -> failing("Overdue", sentence))));
@@ -92,10 +92,11 @@ final class BackupHealth {
         return new ClusterStatus.Condition(FAILING, true, reason, message);
     }
 
-    private static Optional<String> failed(BackupView view, Situation situation) {
-        return view.backups().reversed().stream()
+    private static Optional<String> failed(Situation situation) {
+        return DataHistory.backups(situation)
                 .filter(backup -> !backup.isUnfinished()
-                        && backup.isOf(situation.declaration().uid()))
+                        && backup.clusterRef()
+                                .equals(situation.declaration().key().name()))
                 .max(Comparator.comparing(Backup::createdAt))
                 .filter(backup -> backup.status().state() == BackupStatus.State.FAILED)
                 .map(backup -> "ValkeyBackup " + backup.name() + " has failed: "

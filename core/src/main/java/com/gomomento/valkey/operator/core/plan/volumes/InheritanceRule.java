@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -13,6 +14,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * over pods that use such volumes.
  *
  * <p>Action: note on them that they are this cluster's. Until then no pod is created. RecoveryRule then starts the shards from them.
+ * Note on the cluster's own volumes where their data comes from.
  *
  * <p>Evidence: they have the cluster's name and mode, no owner, and are all from one cluster.
  *
@@ -38,6 +41,7 @@ public final class InheritanceRule implements Rule {
             draft.advise(
                     "spec.bootstrap was not used, because the cluster has started from the volumes of a deleted one; remove the field, or delete the cluster and its PersistentVolumeClaims and create it again");
         }
+        noteAncestry(situation, draft);
         List<Volume> left = volumes.left();
         if (left.isEmpty()) {
             return;
@@ -70,18 +74,29 @@ public final class InheritanceRule implements Rule {
                         sentence -> draft.because(Reason.Kind.INPUT, sentence), () -> takeOver(left, situation, draft));
     }
 
+    /** The volumes are all that is left of a deleted cluster, so they tell the next one which backups hold their data. */
+    private static void noteAncestry(Situation situation, Draft draft) {
+        List<Volume> own = situation.cluster().volumes().own();
+        if (!own.isEmpty() && !Filling.isNew(situation)) {
+            String ancestry = DataHistory.ancestry(situation).text();
+            own.forEach(volume -> draft.volumes().note(volume, VolumeNotes.ANCESTRY, ancestry));
+        }
+    }
+
     private static void takeOver(List<Volume> left, Situation situation, Draft draft) {
         draft.because(
                 Reason.Kind.PROGRESS,
                 "taking over " + Count.of(left.size(), "volume") + " of a deleted cluster of this name");
-        left.forEach(volume -> draft.act(new VolumeAction.Mark(
-                volume,
-                new TreeMap<>(Map.of(
-                        VolumeNotes.CLUSTER,
-                        situation.declaration().uid(),
-                        VolumeNotes.LEFT_BY,
-                        formerCluster(volume))),
-                false)));
+        for (Volume volume : left) {
+            SortedMap<String, String> notes = new TreeMap<>(Map.of(
+                    VolumeNotes.CLUSTER, situation.declaration().uid(), VolumeNotes.LEFT_BY, formerCluster(volume)));
+            // The cluster that the volume names as its former one must not be forgotten.
+            if (VolumeNotes.has(volume, VolumeNotes.LEFT_BY)) {
+                String name = situation.declaration().key().name();
+                notes.put(VolumeNotes.ANCESTRY, DataHistory.before(volume, name).text());
+            }
+            draft.act(new VolumeAction.Mark(volume, notes, false));
+        }
     }
 
     private static Optional<String> refusal(List<Volume> left, Situation situation) {

@@ -34,9 +34,8 @@ final class SimBackupPort implements BackupPort {
     BackupView view(ClusterDeclaration cluster) {
         Optional<Backup> referred = cluster.details()
                 .bootstrap()
-                .flatMap(asked -> asked instanceof Bootstrap.FromBackup named
-                        ? mirror.get(ObjectKey.backup(cluster.key(), named.name()))
-                        : Optional.empty())
+                .flatMap(Bootstrap::backupName)
+                .flatMap(name -> mirror.get(ObjectKey.backup(cluster.key(), name)))
                 .map(Stored::backup);
         return new BackupView(
                 backupsOf(cluster.key()),

@@ -1,0 +1,89 @@
+package com.gomomento.valkey.operator.core.backup;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Where a cluster's data comes from. The backups of its ancestors hold that data, too, so they can refill a lost shard. A cluster that
+ * began empty has no ancestors, whatever its name is.
+ *
+ * @param ancestors the latest first
+ * @param source what the latest restore into a new cluster has read
+ */
+public record Ancestry(List<Ancestor> ancestors, Optional<Source> source) {
+
+    /** The data began in this cluster. */
+    public static final Ancestry NONE = new Ancestry(List.of(), Optional.empty());
+
+    /**
+     * A ValkeyCluster of the same namespace that had the data before.
+     *
+     * @param until when the backup was taken with which the data left it. Its later backups hold other data, for example after the
+     *     mistake that was the reason for the restore. Empty if the data left it with its pods or volumes.
+     */
+    public record Ancestor(String name, String uid, Optional<Instant> until) {
+
+        /** True if the backup is of this cluster, and from the time when it had the data. */
+        public boolean has(Backup backup) {
+            return backup.isOf(uid)
+                    && until.filter(backup.takenOrCreatedAt()::isAfter).isEmpty();
+        }
+    }
+
+    /**
+     * The files that {@code spec.bootstrap.restore} named. Users may remove that field.
+     *
+     * @param name of the backup; empty for plain files
+     * @param listed true if a ValkeyBackup stood for the files. Then they count only while it is good.
+     */
+    public record Source(
+            Store store, Optional<String> name, List<String> files, boolean listed, Optional<Instant> takenAt) {
+
+        /** Copies the list. */
+        public Source {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Keeps the first entry of each cluster. */
+    public Ancestry {
+        Set<String> seen = new HashSet<>();
+        List<Ancestor> distinct = new ArrayList<>();
+        for (Ancestor ancestor : ancestors) {
+            if (seen.add(ancestor.uid())) {
+                distinct.add(ancestor);
+            }
+        }
+        ancestors = List.copyOf(distinct);
+    }
+
+    /** Returns the ancestry of data that has left these clusters of one name with their pods or volumes. */
+    public static Ancestry of(String name, List<String> uids) {
+        return new Ancestry(
+                uids.stream()
+                        .map(uid -> new Ancestor(name, uid, Optional.empty()))
+                        .toList(),
+                Optional.empty());
+    }
+
+    /** Reads {@link #text}, and leaves out what has another form. */
+    public static Ancestry parse(String text) {
+        return AncestryText.read(text);
+    }
+
+    /** Returns this ancestry, followed by an older one. */
+    public Ancestry plus(Ancestry older) {
+        return new Ancestry(
+                Stream.concat(ancestors.stream(), older.ancestors.stream()).toList(), source.or(older::source));
+    }
+
+    /** Returns one word without spaces, for an annotation. It is empty for {@link #NONE}. */
+    public String text() {
+        return AncestryText.write(this);
+    }
+}

@@ -43,7 +43,8 @@ import java.util.stream.Stream;
  * @param misplacedPrimaries members that lead a shard for which they were not made
  * @param shards every shard that is in the spec or has members, in the order of their ids
  * @param hasQuorum whether most nodes that are believed to own slots are live, say that they own them, and serve clients. Only
- *     the views of slot owners count: a replica that its peers can't reach goes on believing in former owners.
+ *     the views of slot owners count: a replica that its peers can't reach goes on believing in former owners. A shard that has yet to
+ *     come back from a volume counts as an owner that is down.
  * @param failedForMost node ids that most owners of slots hold failed; none without a quorum
  * @param connected views of members that still receive gossip. A node that is cut off from its peers may answer the operator but
  *     never learns anything new, so nothing waits for it to agree.
@@ -145,7 +146,21 @@ public record Situation(
         int believed = voters.size() == cluster.views().size()
                 ? cluster.believedOwners().size()
                 : View.owners(voters, cluster.ownerless()).size();
-        return 2 * owners > believed;
+        return 2 * owners > believed + unknownOwners(cluster, shards);
+    }
+
+    /** Counts the shards that have volumes and that no view knows of. Servers that start from their volumes know only each other. */
+    private static long unknownOwners(ObservedCluster cluster, Map<ShardId, Shard> shards) {
+        if (cluster.complete()) {
+            return 0;
+        }
+        return cluster.volumes().own().stream()
+                .map(volume -> shards.getOrDefault(volume.shard(), Shard.empty(volume.shard())))
+                .filter(shard ->
+                        shard.lead().isEmpty() && shard.members().stream().noneMatch(cluster::isBelievedOwner))
+                .map(Shard::id)
+                .distinct()
+                .count();
     }
 
     /** Returns the shard for which a member was made. */

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import java.util.stream.Collectors;
  *   <li>clusters that own no slots yet
  *   <li>members that most primaries can't reach
  * </ol>
+ *
+ * <p>A partition ends no disruption. It excuses only a replica that had got in sync with its primary before it was cut off from it.
  */
 public final class BlastRadius extends Invariant {
 
@@ -42,6 +45,9 @@ public final class BlastRadius extends Invariant {
 
     /** UIDs of the pods that an operator deleted. */
     private final Set<String> deletedByOperator = new HashSet<>();
+
+    /** The primary with which each replica of a disturbed shard was in sync when a fault last came. Both are UIDs of pods. */
+    private final Map<String, String> syncedWith = new HashMap<>();
 
     /** The engine gives up a planned failover after this time. */
     private static final long HANDOVER_MILLIS = 5_000;
@@ -79,6 +85,21 @@ public final class BlastRadius extends Invariant {
                         .filter(cluster ->
                                 disruption.shard() < cluster.cluster().spec().shards())
                         .isEmpty()));
+    }
+
+    @Override
+    public void faultAhead() {
+        last.forEach((clusterUid, disruptions) -> disruptions.values().stream()
+                .filter(disruption -> truth().timeline().nowMillis() - disruption.atMillis() < RECENT_MILLIS)
+                .forEach(disruption -> noteSyncs(shard(clusterUid, disruption.shard()))));
+    }
+
+    private void noteSyncs(List<Roster.Instance> shard) {
+        for (Roster.Instance replica : shard) {
+            shard.stream()
+                    .filter(primary -> replica.server().inSyncWith(primary.server()))
+                    .forEach(primary -> syncedWith.put(replica.podUid(), primary.podUid()));
+        }
     }
 
     @Override
@@ -202,18 +223,14 @@ public final class BlastRadius extends Invariant {
 
     /**
      * True if all members that the shard had when it was disturbed are in sync with its primary. Also true if a process
-     * is frozen or cut off from another, or a user has deleted a pod. The operator need not wait for the effects of faults.
+     * is frozen or a user has deleted a pod. The operator need not wait for the effects of faults.
      */
     private boolean settled(String clusterUid, Disruption earlier) {
         List<Roster.Instance> all = shard(clusterUid, earlier.shard());
         boolean deletedByUser = all.stream()
                 .anyMatch(process -> !truth().podStays(process) && !deletedByOperator.contains(process.podUid()));
         List<Roster.Instance> processes = all.stream().filter(truth()::podStays).toList();
-        boolean partitioned = processes.stream()
-                .anyMatch(one ->
-                        processes.stream().anyMatch(other -> !truth().network().reaches(one.server(), other.server())));
         if (deletedByUser
-                || partitioned
                 || processes.stream().anyMatch(process -> !process.server().answers())) {
             return true;
         }
@@ -224,7 +241,14 @@ public final class BlastRadius extends Invariant {
                         .filter(process -> !process.equals(primary.get())
                                 && earlier.members().contains(process.podUid()))
                         .allMatch(process ->
-                                process.server().inSyncWith(primary.get().server()));
+                                process.server().inSyncWith(primary.get().server())
+                                        || wasCutOffInSync(process, primary.get()));
+    }
+
+    /** True if a replica had recovered from the disruption, and only a later fault of the network keeps it from its primary. */
+    private boolean wasCutOffInSync(Roster.Instance replica, Roster.Instance primary) {
+        return primary.podUid().equals(syncedWith.get(replica.podUid()))
+                && !truth().network().reaches(replica.server(), primary.server());
     }
 
     private void checkMajority(Roster.Instance process, String deed) {

@@ -6,10 +6,12 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Chooses who takes over from a primary. */
 public final class Heir {
@@ -35,8 +37,26 @@ public final class Heir {
         return others.entrySet().stream()
                 .filter(other -> other.getValue() instanceof Reachable replica && follows(replica, primary))
                 .map(other -> Map.entry(other.getKey(), (Reachable) other.getValue()))
-                .max(BY_DATA)
+                .max(Comparator.comparing(
+                                (Map.Entry<NodeName, Reachable> replica) -> isFit(replica.getValue(), primary))
+                        .thenComparing(BY_DATA))
                 .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.GRACEFUL));
+    }
+
+    /** A graceful failover loses nothing with any replica in sync. So one comes first that can write, and that the primary's clients reach. */
+    private static boolean isFit(Reachable replica, Reachable primary) {
+        return (announcesPort(replica) || !announcesPort(primary))
+                && replica.load()
+                        .details()
+                        .appendOnlyFile()
+                        .filter(file -> file.writeFailed() || file.rewriteFailed())
+                        .isEmpty();
+    }
+
+    private static boolean announcesPort(Reachable server) {
+        return Stream.of(Announcement.PORT, Announcement.TLS_PORT)
+                .anyMatch(directive ->
+                        !server.directives().getOrDefault(directive, "0").equals("0"));
     }
 
     private static boolean follows(Reachable replica, Reachable primary) {

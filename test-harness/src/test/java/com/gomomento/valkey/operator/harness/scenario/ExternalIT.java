@@ -77,6 +77,43 @@ class ExternalIT {
     }
 
     @Test
+    void aPodWhoseNodePortIsTakenGetsNoSlots(Scenario scenario) {
+        // Kubernetes picks no node port this low by itself.
+        int firstPort = 30_020;
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
+        spec.put("acl", List.of(Door.TESTER.binding(scenario.fullRole(), "*")));
+        spec.put("external", Map.of("domain", DOMAIN, "firstPort", firstPort, "service", Map.of("type", "NodePort")));
+        ValkeyClusterHandle cluster =
+                scenario.handle("shop").through(Door.TESTER).create(spec);
+        awaitPorts(scenario, cluster);
+        Kubectl kubectl = scenario.bench().kubectl();
+        kubectl.run(
+                "-n",
+                scenario.namespace(),
+                "create",
+                "service",
+                "nodeport",
+                "web",
+                "--tcp=80",
+                "--node-port=" + (firstPort + 4));
+
+        cluster.patch(Map.of("shards", 3));
+        cluster.awaitMessage("already allocated", LIMIT);
+        Patience.until(
+                LIMIT,
+                "the pod with the spare port to get its slots",
+                () -> cluster.slotCounts().stream().anyMatch(slots -> slots == 5461));
+        cluster.awaitMessage("once clients outside of Kubernetes reach pod", LIMIT);
+
+        assertThat(cluster.slotCounts()).hasSize(2);
+        assertThat(announced(cluster).keySet()).hasSize(2).allMatch(host -> host.endsWith(DOMAIN));
+
+        kubectl.run("-n", scenario.namespace(), "delete", "service", "web");
+        awaitPorts(scenario, cluster);
+        assertThat(cluster.slotCounts()).hasSize(3);
+    }
+
+    @Test
     void isRefusedOnValkey8(Scenario scenario) {
         Map<String, Object> spec =
                 new HashMap<>(Manifests.cluster(scenario.config("old", scenario.image("8.1.1"), Map.of()), 1, 0));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A volume whose size is enforced fills up, and the user does what the status says. */
+/** A volume whose size is enforced fills up. Changes wait until the user does what the status says. */
 @ScenarioTest
 @LeavesOperatorAlone
 class FullDiskIT {
@@ -43,13 +43,25 @@ class FullDiskIT {
             }
             assertThat(awaitRisk(scenario, cluster, "DiskFull")).contains(REMEDY);
 
+            // Either change would make the server sync each write, and so exit on the next.
+            cluster.patch(Map.of("storage", Map.of("fsync", "Always")));
+            cluster.awaitMessage("begins to sync each write once volume", LIMIT);
+            cluster.patch(Map.of("shards", 2, "storage", Map.of("fsync", "EverySecond")));
+            cluster.awaitMessage("slots move from shard 0 to shard 1 once volume", LIMIT);
+            server.call("SET", "key:0", value);
+            assertThat(server.call("CONFIG", "GET", "appendfsync").items()).endsWith(new Reply.Text("everysec"));
+
             cluster.patch(Map.of("storage", Map.of("size", "512Mi")));
             scenario.check(cluster).settled(LIMIT);
-            assertThat(server.call("SET", "expanded", value)).isEqualTo(OK);
-            assertThat(server.call("GET", "warned")).isEqualTo(new Reply.Text("in time"));
         }
+        try (ClusterClient client = new ClusterClient(cluster::addresses, Door.USUAL)) {
+            assertThat(client.call(LIMIT, "expanded", "SET", "expanded", value)).isEqualTo(OK);
+            assertThat(client.call(LIMIT, "warned", "GET", "warned")).isEqualTo(new Reply.Text("in time"));
+        }
+        assertThat(cluster.slotCounts()).hasSize(2);
         assertThat(scenario.history().podNames())
-                .containsExactly(pod.getMetadata().getName());
+                .hasSize(2)
+                .contains(pod.getMetadata().getName());
     }
 
     private static ValkeyClusterHandle formed(Scenario scenario) {

@@ -5,8 +5,11 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +26,7 @@ import java.util.stream.Stream;
 final class PodPorts {
     private static final String PREFIX = "pod-";
 
-    /** The ports in use by their numbers, from 1. A pod keeps its port for as long as it runs. */
+    /** The ports in use by their numbers, from 1. A pod keeps its port for as long as it runs, unless the Service has too few. */
     private final NavigableMap<Integer, NodeName> holders = new TreeMap<>();
 
     private final Situation situation;
@@ -48,6 +51,60 @@ final class PodPorts {
                 holders.put(free, member.name());
             }
         }
+        Wishes.seen(situation)
+                .service(ServiceName.EXTERNAL)
+                .filter(this::cannotBeChanged)
+                .ifPresent(this::shareOut);
+    }
+
+    private boolean cannotBeChanged(ClientObject.Service service) {
+        String key = new ClientAction.Write(service, Wishes.seen(situation)).key();
+        return Optional.ofNullable(situation.ledger().refusals().get(key))
+                .filter(Ledger.Refusal::definite)
+                .isPresent();
+    }
+
+    /** The Service gets no further ports. So a pod without one takes a free one, and a primary takes that of a pod without slots. */
+    private void shareOut(ClientObject.Service service) {
+        List<Integer> numbers = service.ports().keySet().stream()
+                .filter(PodPorts::isOfPod)
+                .map(PodPorts::number)
+                .sorted()
+                .toList();
+        List<Integer> unreachable = holders.keySet().stream()
+                .filter(number -> !numbers.contains(number) && holder(number).isPresent())
+                .sorted(Comparator.comparing(number -> !hasClients(number)))
+                .toList();
+        for (int from : unreachable) {
+            numbers.stream()
+                    .filter(to -> !holders.containsKey(to) || (hasClients(from) && !hasClients(to)))
+                    .min(Comparator.<Integer, Boolean>comparing(holders::containsKey)
+                            .thenComparing(to -> holder(to)
+                                    .flatMap(member -> situation.shardOf(member).owner())
+                                    .isPresent()))
+                    .ifPresent(to -> {
+                        NodeName displaced = holders.put(to, holders.remove(from));
+                        if (displaced != null) {
+                            holders.put(from, displaced);
+                        }
+                    });
+        }
+    }
+
+    /** A pod that does not answer may be a primary. */
+    private boolean hasClients(int number) {
+        return holder(number)
+                .map(member ->
+                        member.live() ? member.ownsSlots() : member.nodeId().isPresent())
+                .orElse(true);
+    }
+
+    private Optional<Member> holder(int number) {
+        return Optional.ofNullable(holders.get(number)).map(name -> situation.members().get(name));
+    }
+
+    private static boolean isOfPod(String port) {
+        return port.matches(PREFIX + "[1-9]\\d{0,4}");
     }
 
     /** A primary whose pod is being deleted still serves, and so may a pod that only another operator has heard of. */
@@ -63,8 +120,7 @@ final class PodPorts {
     }
 
     private Stream<ClientObject.EndpointSlice> slices() {
-        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream()
-                .filter(slice -> slice.port().matches(PREFIX + "[1-9]\\d{0,4}"));
+        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream().filter(slice -> isOfPod(slice.port()));
     }
 
     private static int number(String port) {

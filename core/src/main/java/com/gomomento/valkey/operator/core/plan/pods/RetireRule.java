@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
+import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -166,7 +167,9 @@ public final class RetireRule implements Rule {
             return Optional.of(ViewAgreement.obstacle(successor, owner));
         }
         return old.live()
-                ? ModuleFit.obstacle(successor, owner, situation).or(() -> missingCopy(shard, old, owner, situation))
+                ? ModuleFit.obstacle(successor, owner, situation)
+                        .or(() -> OutsideClients.obstacle(successor, old, situation))
+                        .or(() -> missingCopy(shard, old, owner, situation))
                 : Optional.empty();
     }
 

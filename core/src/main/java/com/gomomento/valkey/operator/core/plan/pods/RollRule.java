@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
@@ -130,7 +131,8 @@ public final class RollRule implements Rule {
             if (next.isEmpty()) {
                 continue;
             }
-            Optional<String> obstacle = ViewAgreement.obstacle(shard, next, situation);
+            Optional<String> obstacle =
+                    DiskRoom.obstacleToCopy(shard, situation).or(() -> ViewAgreement.obstacle(shard, next, situation));
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
                     return Optional.of("the back-off after the last crash in shard "

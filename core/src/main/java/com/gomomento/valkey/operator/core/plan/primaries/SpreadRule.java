@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Crowding;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,12 +42,14 @@ public final class SpreadRule implements Rule {
         Crowding crowding = new Crowding(situation);
         crowding.fullest()
                 .ifPresent(fullest -> step(fullest, crowding, situation).ifPresent(step -> {
+                    Optional<String> obstacle = Succession.obstacle(step.heir(), step.owner(), situation);
                     draft.because(
                             Reason.Kind.PROGRESS,
                             crowding.primariesOn(fullest) + "; pod "
                                     + step.heir().name() + " becomes the primary in place of "
-                                    + step.owner().name());
-                    if (!FailedHandovers.mustWait(step.owner(), situation, draft)) {
+                                    + step.owner().name(),
+                            obstacle);
+                    if (obstacle.isEmpty() && !FailedHandovers.mustWait(step.owner(), situation, draft)) {
                         draft.disrupt(new ValkeyAction.Failover(
                                 step.heir().name(),
                                 step.heir().liveId(),
@@ -74,7 +77,9 @@ public final class SpreadRule implements Rule {
                     continue;
                 }
                 for (Member heir : shard.live().stream()
-                        .filter(member -> !member.is(owner.get()))
+                        .filter(member -> !member.is(owner.get())
+                                && Succession.unfitness(member, owner.get(), situation)
+                                        .isEmpty())
                         .sorted(Comparator.comparing(Member::name))
                         .toList()) {
                     String to = heir.machine().orElse(from);

@@ -40,9 +40,19 @@ public final class Succession {
         if (member.hasVolume() && !member.isOnDisk() && !owner.outlivesPod()) {
             return Optional.of(member.name() + " has written its append-only file");
         }
+        Optional<String> unfit = owner.outlivesPod() ? Optional.empty() : unfitness(member, owner, situation);
+        if (unfit.isPresent()) {
+            return unfit;
+        }
         return behind(member, owner) > ServerConfig.MAX_BEHIND_BYTES
                 ? Optional.of(member.name() + " has nearly all data of " + owner.name())
                 : Optional.empty();
+    }
+
+    /** Returns why clients would be worse off with this live replica as their primary, as a clause. Waiting may never mend that. */
+    public static Optional<String> unfitness(Member member, Member owner, Situation situation) {
+        return DiskRoom.obstacleToLead(member, owner, situation)
+                .or(() -> OutsideClients.obstacle(member, owner, situation));
     }
 
     private static long behind(Member replica, Member owner) {

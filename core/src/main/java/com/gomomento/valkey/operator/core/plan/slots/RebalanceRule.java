@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * per node.
  *
  * <p>Evidence: both ends serve clients, all views agree on their slots, and neither shard is changing its primary. The data fits
- * into the target. The other primaries keep a majority.
+ * into the target, and the disks of both shards have room. Outside clients reach the target. The other primaries keep a majority.
  *
  * <p>Guard: the source owns the slots, knows the target as healthy, and takes part in no other move. The target has
  * the source's databases, modules and functions. A slot with a key that would block its server for too long is not opened.
@@ -188,10 +188,11 @@ public final class RebalanceRule implements Rule {
         if (stopped || older(target, source)) {
             draft.slotsWaitForPods();
         }
-        if (failed || stopped) {
+        if (failed || stopped || MoveFitness.lacksDisk(from.shard(), to.shard(), arrivingBytes, situation, draft)) {
             return Optional.empty();
         }
-        Optional<String> obstacle = obstacle(from, to, source, target, situation, busy);
+        Optional<String> obstacle = obstacle(from, to, source, target, situation, busy)
+                .or(() -> MoveFitness.portObstacle(source, target, situation, draft));
         if (obstacle.isPresent()) {
             return obstacle;
         }

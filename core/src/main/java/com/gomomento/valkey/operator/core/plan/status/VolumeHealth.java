@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -32,9 +33,6 @@ public final class VolumeHealth {
     private static final Duration SLOW_FOR = Duration.ofMinutes(10);
 
     private static final Duration START_IS_NEWS = Duration.ofDays(1);
-
-    /** File systems keep some room for themselves. */
-    private static final int USABLE_PERCENT = 90;
 
     private static final int MOST_SENTENCES = 5;
 
@@ -117,8 +115,7 @@ public final class VolumeHealth {
                 .or(() -> risk(
                         "DiskFilling",
                         situation,
-                        (member, volume, file) -> volume.capacityBytes() > 0
-                                && Rewrites.peakBytes(member, file) > volume.capacityBytes() / 100 * USABLE_PERCENT,
+                        (member, _, _) -> DiskRoom.isFilling(member, 0, situation),
                         VolumeHealth::filling))
                 .or(
                         () -> risk(

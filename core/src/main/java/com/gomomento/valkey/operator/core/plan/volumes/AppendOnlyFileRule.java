@@ -1,16 +1,19 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -20,7 +23,7 @@ import java.util.TreeMap;
  * <p>Action: set its directives. While slots move or a mover fills its shard, it syncs each write: otherwise a power cut could lose a key
  * that the giver has deleted and the taker has not synced. A rewrite that the server has no memory for is put off, and ResizeRule makes room.
  *
- * <p>Evidence: what the server reports.
+ * <p>Evidence: what the server reports. It begins to sync each write only if its volume has room.
  *
  * <p>Guard: the node id.
  *
@@ -40,7 +43,7 @@ public final class AppendOnlyFileRule implements Rule {
             SortedMap<String, String> wanted = new TreeMap<>();
             wanted.put(
                     VolumeDirectives.FSYNC,
-                    (moves || Filling.closes(member, situation) ? Storage.Fsync.ALWAYS : fsync(situation)).directive());
+                    fsync(member, moves, situation, draft).directive());
             wanted.put(VolumeDirectives.REWRITE_FROM, Long.toString(rewriteFrom(member, told, situation)));
             wanted.entrySet()
                     .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
@@ -55,6 +58,24 @@ public final class AppendOnlyFileRule implements Rule {
                 draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), wanted));
             }
         }
+    }
+
+    /** A server that syncs each write exits on the first that fails, where another only refuses writes. So it needs room to begin with that. */
+    private static Storage.Fsync fsync(Member member, boolean moves, Situation situation, Draft draft) {
+        Optional<String> lack = DiskRoom.obstacle(member, 0, situation);
+        boolean begun = Filling.closes(member, situation)
+                || situation.shardOf(member).live().stream()
+                        .anyMatch(mate -> situation.cluster().moving().contains(mate.liveId()));
+        if (!begun && fsync(situation) == Storage.Fsync.EVERY_SECOND) {
+            // RebalanceRule says why it begins no move with this shard.
+            return moves && lack.isEmpty() ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND;
+        }
+        // Open slots keep a rolling update from bringing larger volumes, so only a disk that fails holds them up.
+        if (lack.isEmpty() || member.syncsEachWrite() || (begun && !DiskRoom.isFailing(member, situation))) {
+            return Storage.Fsync.ALWAYS;
+        }
+        draft.because(Reason.Kind.BLOCKED, "pod " + member.name() + " begins to sync each write", lack);
+        return Storage.Fsync.EVERY_SECOND;
     }
 
     /** A replica turns its append-only file off by itself during a full sync. */

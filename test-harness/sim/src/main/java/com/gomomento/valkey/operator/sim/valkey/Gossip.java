@@ -308,7 +308,10 @@ final class Gossip {
     /** Handles the host name, the shard and the list of nodes to forget. */
     private void extensions(Server at, Peer sender, Server from) {
         Table table = at.table();
-        sender.hostname = from.hostname();
+        if (!sender.hostname.equals(from.table().self.hostname)) {
+            sender.hostname = from.table().self.hostname;
+            table.touch();
+        }
         from.table().bans(network.now()).forEach((id, until) -> forgotten(at, id, until));
         if (sender.shard != from.table().self.shard) {
             Optional<Peer> primary = table.find(sender.primary);

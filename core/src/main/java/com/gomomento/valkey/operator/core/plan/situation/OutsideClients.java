@@ -1,0 +1,55 @@
+package com.gomomento.valkey.operator.core.plan.situation;
+
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells whether the clients of {@code spec.external} reach a member. While servers announce outside names, all clients use those. */
+public final class OutsideClients {
+
+    private OutsideClients() {}
+
+    /** Returns what a live member lacks to take clients over from another, as a clause. Empty if those do not reach the other either. */
+    public static Optional<String> obstacle(Member taker, Member giver, Situation situation) {
+        ClientObjects seen = situation.cluster().kubernetes().clientObjects();
+        return seen.service(ServiceName.EXTERNAL)
+                .filter(service -> !service.announced().isEmpty() && announcesItsPort(giver, service, seen))
+                .filter(service -> !announcesItsPort(taker, service, seen) || !isKnownByName(taker, service, giver))
+                .map(_ -> "clients outside of Kubernetes reach pod " + taker.name() + " through the Service "
+                        + ServiceName.EXTERNAL.of(situation.spec().key()));
+    }
+
+    private static boolean announcesItsPort(Member member, ClientObject.Service service, ClientObjects seen) {
+        Map<String, String> told = member.answer().orElseThrow().directives();
+        List<String> announced = Stream.of(Announcement.PORT, Announcement.TLS_PORT)
+                .flatMap(directive -> Stream.ofNullable(told.get(directive)))
+                .toList();
+        return outsideName(member, service).equals(told.get(Announcement.HOSTNAME))
+                && seen.slices(ServiceName.EXTERNAL).stream()
+                        .filter(slice -> !slice.port().equals(ClientObject.Service.CLIENT_PORT)
+                                && slice.pods().containsKey(member.name()))
+                        .flatMap(slice -> Stream.ofNullable(service.ports().get(slice.port())))
+                        .anyMatch(port -> announced.contains(port.toString()));
+    }
+
+    /** The giver redirects its clients to the name that it has heard by gossip. */
+    private static boolean isKnownByName(Member taker, ClientObject.Service service, Member giver) {
+        return giver.answer()
+                .orElseThrow()
+                .view()
+                .of(taker.liveId())
+                .flatMap(MemberBelief::hostname)
+                .equals(Optional.of(outsideName(taker, service)));
+    }
+
+    private static String outsideName(Member member, ClientObject.Service service) {
+        return member.name() + "." + service.announced();
+    }
+}

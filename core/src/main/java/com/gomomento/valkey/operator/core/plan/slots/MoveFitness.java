@@ -1,0 +1,46 @@
+package com.gomomento.valkey.operator.core.plan.slots;
+
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks that the disks and ports of two shards can take a move of slots between them. */
+final class MoveFitness {
+
+    private MoveFitness() {}
+
+    /** True if a disk lacks room, which users are told. All servers of both shards would sync each write, and exit on the first that fails. */
+    static boolean lacksDisk(Shard from, Shard to, long arrivingBytes, Situation situation, Draft draft) {
+        Optional<String> obstacle = Stream.concat(
+                        from.live().stream().flatMap(member -> DiskRoom.obstacle(member, 0, situation).stream()),
+                        to.live().stream()
+                                .flatMap(member -> DiskRoom.obstacle(member, arrivingBytes, situation).stream()))
+                .findFirst();
+        if (obstacle.isPresent()) {
+            // A larger volume may need a rolling update.
+            draft.slotsWaitForPods();
+            draft.because(
+                    Reason.Kind.BLOCKED,
+                    "slots move from shard " + from.id().index() + " to shard "
+                            + to.id().index(),
+                    obstacle);
+        }
+        return obstacle.isPresent();
+    }
+
+    /** Returns what the target lacks to be reached by the source's clients, as a clause. */
+    static Optional<String> portObstacle(Member source, Member target, Situation situation, Draft draft) {
+        Optional<String> obstacle = OutsideClients.obstacle(target, source, situation);
+        if (obstacle.isPresent() && situation.isStuck()) {
+            // Meanwhile, no server has to sync each write, and no drain has to wait.
+            draft.slotsWaitForPods();
+        }
+        return obstacle;
+    }
+}

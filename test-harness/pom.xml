@@ -126,6 +126,7 @@
                     <include>**/RolloutIT.java</include>
                     <include>**/SecretsIT.java</include>
                     <include>**/StandaloneIT.java</include>
+                    <include>**/UnsuitedStorageIT.java</include>
                     <include>**/VolumesIT.java</include>
                   </includes>
                   <excludedGroups>main,disturbs-operator</excludedGroups>

@@ -147,8 +147,8 @@ class Options(unittest.TestCase):
         self.assertEqual({"RoleBinding/shop", "RoleBinding/valkey-operator", "ClusterRoleBinding/valkey-operator-menu"},
                          {key for key in rendered if "RoleBinding/" in key})
         # Namespaces are left out: the RoleBinding allows to get its own, which helm-test.sh shows.
-        cluster_scoped = {"nodes"} | {crd["spec"]["names"]["plural"] for crd in render({}, "--include-crds").values()
-                                      if crd.get("spec", {}).get("scope") == "Cluster"}
+        cluster_scoped = {"nodes", "storageclasses"} | {crd["spec"]["names"]["plural"] for crd in render({}, "--include-crds").values()
+                                                        if crd.get("spec", {}).get("scope") == "Cluster"}
         self.assertEqual([rule for rule in rendered["ClusterRole/valkey-operator"]["rules"] if cluster_scoped & set(rule["resources"])],
                          rendered["ClusterRole/valkey-operator-menu"]["rules"])
         self.assertIn("RoleBinding/valkey-operator", render({"watchNamespace": "valkey-operator"}))

@@ -30,6 +30,10 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
+  # Warns of a StorageClass that keeps the disk of each replaced pod. Without it, only that warning is missing.
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
   # Backups. The operator creates them on a schedule, and deletes them by the cluster's retention.
   - apiGroups: [valkey.gomomento.com]
     resources: [valkeybackups]

@@ -24,6 +24,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -113,7 +114,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
                 observer,
                 secrets,
                 backupViews,
-                new VolumeViews(mirror, watches, volumes),
+                new VolumeViews(mirror, watches, volumes, new StorageClasses(api)),
                 new ObjectViews(api, mirror, watches, pace),
                 new FreshCopies(api, mirror, pace));
         this.adoption = new V06Objects(api, mirror, snapshots::complete, clock);

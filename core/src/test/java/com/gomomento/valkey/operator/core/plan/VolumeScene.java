@@ -37,6 +37,7 @@ final class VolumeScene {
     final Scene scene;
     final SortedMap<String, Volume> volumes = new TreeMap<>();
     final SortedMap<String, VolumeReader> readers = new TreeMap<>();
+    final SortedMap<String, VolumeView.Drawback> drawbacks = new TreeMap<>();
     final Map<String, String> requests = new HashMap<>();
     Optional<Storage> storage = Optional.of(Storage.of("1Gi"));
 
@@ -85,7 +86,8 @@ final class VolumeScene {
                         .withDetails(DeclarationDetails.NONE.withStorage(storage))
                         .withRequests(requests),
                 input.resolution(),
-                new Observation(seen.kubernetes().withVolumes(new VolumeView(volumes, readers)), seen.reports()),
+                new Observation(
+                        seen.kubernetes().withVolumes(new VolumeView(volumes, readers, drawbacks)), seen.reports()),
                 input.published(),
                 scene.ledger,
                 scene.now);

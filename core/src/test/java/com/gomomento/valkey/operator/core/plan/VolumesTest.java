@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import com.gomomento.valkey.operator.core.volume.VolumeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,23 @@ class VolumesTest {
 
         assertThat(plan.actions()).isEmpty();
         assertThat(plan.status().state()).isEqualTo(ClusterState.ACTIVE);
+    }
+
+    @Test
+    void unsuitedStorageIsToldWhileTheClusterIsActiveAndUntilAnotherClassIsChosen() {
+        world.drawbacks.put(volumeOf(primary), VolumeView.Drawback.MADE_BY_HAND);
+        world.drawbacks.put(volumeOf(replica), VolumeView.Drawback.RETAINED);
+
+        ClusterStatus status = world.step().status();
+
+        assertThat(status.state()).isEqualTo(ClusterState.ACTIVE);
+        assertThat(status.condition("NeedsAttention").orElseThrow().message())
+                .contains("each replaced pod uses one up", "StorageClass standard has reclaimPolicy Retain");
+
+        world.storage = Optional.of(
+                new Storage("1Gi", Optional.of("fast"), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.RETAIN));
+
+        assertThat(world.step().status().condition("NeedsAttention")).isEmpty();
     }
 
     @Test

@@ -30,8 +30,9 @@ public final class Claims {
      *
      * @param cluster the name of its cluster; empty if it is not the volume of a member
      * @param volume has no {@link Volume#stranger}, because only the pods tell that
+     * @param madeByHand true if Kubernetes has bound it to a PersistentVolume without asking a provisioner
      */
-    public record Seen(Optional<String> cluster, Decoded<Volume> volume) {}
+    public record Seen(Optional<String> cluster, Decoded<Volume> volume, boolean madeByHand) {}
 
     /** Returns the claim of a new member. */
     public static Map<String, Object> claim(
@@ -88,7 +89,14 @@ public final class Claims {
                 Check.isDigits(shard, 5)
                         ? new Decoded.Usable<>(volume(claim, new ShardId(Integer.parseInt(shard))))
                         : new Decoded.Unusable<>("label " + Markers.SHARD + " is " + shard
-                                + ", allowed is the index of the shard whose data it has"));
+                                + ", allowed is the index of the shard whose data it has"),
+                isMadeByHand(claim.metadata().at("annotations")));
+    }
+
+    private static boolean isMadeByHand(KubeObject annotations) {
+        return annotations.has("pv.kubernetes.io/bind-completed")
+                && !annotations.has("volume.kubernetes.io/storage-provisioner")
+                && !annotations.has("volume.beta.kubernetes.io/storage-provisioner");
     }
 
     /** Returns the name of the claim that a pod has as its volume {@code data}. */

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
@@ -15,6 +16,7 @@ import com.gomomento.valkey.operator.kubernetes.objects.Claims;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.write.VolumeWriter;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,8 +30,10 @@ public final class VolumeViews {
     private final Mirror mirror;
     private final Watches watches;
     private final VolumeWriter writer;
+    private final StorageClasses classes;
 
-    public VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer) {
+    public VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, StorageClasses classes) {
+        this.classes = classes;
         this.mirror = mirror;
         this.watches = watches;
         this.writer = writer;
@@ -62,7 +66,7 @@ public final class VolumeViews {
                         .flatMap(claim -> whyUnreadable(claim).stream())
                         .findFirst());
         if (fault.isEmpty()) {
-            return new Decoded.Usable<>(view.withVolumes(new VolumeView(volumes, readers)));
+            return new Decoded.Usable<>(view.withVolumes(new VolumeView(volumes, readers, drawbacks(volumes, claims))));
         }
         boolean usesVolumes = cluster.details().storage().isPresent()
                 || view.pods().values().stream()
@@ -90,6 +94,19 @@ public final class VolumeViews {
             }
         }
         return Optional.empty();
+    }
+
+    private SortedMap<String, VolumeView.Drawback> drawbacks(
+            SortedMap<String, Volume> volumes, Map<String, Cached<Claims.Seen>> claims) {
+        SortedMap<String, VolumeView.Drawback> drawbacks = new TreeMap<>();
+        volumes.forEach((name, volume) -> {
+            if (Objects.requireNonNull(claims.get(name)).value().madeByHand()) {
+                drawbacks.put(name, VolumeView.Drawback.MADE_BY_HAND);
+            } else if (volume.className().filter(classes::retains).isPresent()) {
+                drawbacks.put(name, VolumeView.Drawback.RETAINED);
+            }
+        });
+        return drawbacks;
     }
 
     private static Optional<String> whyUnreadable(Cached<Claims.Seen> claim) {

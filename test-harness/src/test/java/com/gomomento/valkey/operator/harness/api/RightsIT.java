@@ -52,6 +52,7 @@ class RightsIT {
             Map.entry("persistentvolumeclaims patch", "only spec.storage, as in VolumePortIT"),
             Map.entry("persistentvolumeclaims delete", "only spec.storage, as in VolumePortIT"),
             Map.entry("persistentvolumeclaims get", "reads past the mirror after a conflict"),
+            Map.entry("storageclasses.storage.k8s.io get", "only spec.storage, as in UnsuitedStorageIT"),
             Map.entry("pods/log get", "only the progress of a mover, as in MovingDataIT"),
             Map.entry("services delete", "only the end of spec.external, as in ExternalIT"),
             Map.entry(

@@ -100,7 +100,8 @@ final class PodPorts {
     }
 
     private Optional<Member> holder(int number) {
-        return Optional.ofNullable(holders.get(number)).map(name -> situation.members().get(name));
+        return Optional.ofNullable(holders.get(number))
+                .map(name -> situation.members().get(name));
     }
 
     private static boolean isOfPod(String port) {

@@ -40,8 +40,9 @@ public final class VolumeHealth {
 
     private VolumeHealth() {}
 
-    /** Reports the troubles that keep the cluster from being Active. */
+    /** Reports the troubles that keep the cluster from being Active, and storage that will cause some. */
     static void tell(Situation situation, Draft draft) {
+        StorageAdvice.tell(situation, draft);
         for (Member member : situation.members().values()) {
             situation.cluster().volumes().of(member).ifPresent(volume -> {
                 if (member.appendOnlyFile().filter(AppendOnlyFile::writeFailed).isPresent()) {
@@ -56,7 +57,7 @@ public final class VolumeHealth {
                             "pod " + member.name() + " has exited, because volume " + volume.name()
                                     + " is full; raise spec.storage.size");
                 } else if (isPending(member, volume, situation)) {
-                    draft.because(Reason.Kind.BLOCKED, pending(volume));
+                    draft.because(Reason.Kind.BLOCKED, pending(volume, situation));
                 }
             });
         }
@@ -75,11 +76,12 @@ public final class VolumeHealth {
                         .isPresent();
     }
 
-    private static String pending(Volume volume) {
+    private static String pending(Volume volume, Situation situation) {
         return "PersistentVolumeClaim " + volume.name() + " is Pending; "
-                + volume.className()
-                        .map(name -> "check with kubectl describe pvc that StorageClass " + name
-                                + " exists and has room, or set another in spec.storage.storageClassName")
+                + StorageAdvice.forPending(volume, situation)
+                        .or(() -> volume.className()
+                                .map(name -> "check with kubectl describe pvc that StorageClass " + name
+                                        + " exists and has room, or set another in spec.storage.storageClassName"))
                         .orElse("Kubernetes has no default StorageClass, so set spec.storage.storageClassName");
     }
 

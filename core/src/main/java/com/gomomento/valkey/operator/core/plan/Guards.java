@@ -51,7 +51,7 @@ public final class Guards {
             case ValkeyAction.CloseSlots close -> close(close, now);
             case ValkeyAction.SetDirectives ignored -> new Go();
             case ValkeyAction.BumpEpoch bump ->
-                now.role() == Role.PRIMARY
+                now.role() == Role.PRIMARY || bump.floor() > 0
                         ? new Go()
                         : new No(bump.node() + " is a replica and has no epoch of its own");
         };

@@ -49,6 +49,7 @@ import java.util.TreeSet;
  * @param writes how fast the data of each member changes
  * @param givenUp slots of lost shards that nobody serves again yet. Their loss was told.
  * @param access what servers have told of their users and certificates
+ * @param details all further memories
  */
 public record Ledger(
         String cluster,
@@ -73,7 +74,8 @@ public record Ledger(
         SortedMap<NodeName, MemoryUse> memory,
         SortedMap<NodeName, Writes> writes,
         SlotSet givenUp,
-        AccessLedger access) {
+        AccessLedger access,
+        LedgerDetails details) {
 
     /** The ledger of a cluster that was never seen before. Its heartbeats are due at once. */
     public static final Ledger EMPTY = knowing("", Optional.empty());
@@ -111,6 +113,34 @@ public record Ledger(
         memory = Check.sortedCopy(memory);
         writes = Check.sortedCopy(writes);
     }
+
+    /** Creates a ledger without details. */
+    public Ledger(
+        String cluster,
+        Optional<ClusterSpec> lastGood,
+        SortedMap<String, Refusal> refusals,
+        SortedMap<String, Instant> pending,
+        SortedMap<NodeName, End> endings,
+        SortedMap<NodeName, Instant> silentSince,
+        SortedMap<NodeName, Instant> hungSince,
+        SortedMap<NodeName, Instant> unreachedSince,
+        SortedMap<NodeId, Instant> missedSince,
+        SortedMap<ShardId, Crashes> crashes,
+        Optional<Instant> unsettledSince,
+        Optional<Moving> moving,
+        SortedMap<String, Setback> setbacks,
+        SortedMap<NodeName, DirectivesAnswer> directives,
+        Optional<Doubt> doubt,
+        Optional<Disowned> disowned,
+        Instant wordedAt,
+        SortedMap<String, String> said,
+        Instant nextHeartbeat,
+        SortedMap<NodeName, MemoryUse> memory,
+        SortedMap<NodeName, Writes> writes,
+        SlotSet givenUp,
+AccessLedger access) {
+ this(cluster, lastGood, refusals, pending, endings, silentSince, hungSince, unreachedSince, missedSince, crashes, unsettledSince, moving, setbacks, directives, doubt, disowned, wordedAt, said, nextHeartbeat, memory, writes, givenUp, access, LedgerDetails.NONE);
+}
 
     /** Creates a ledger that knows nothing of users and certificates. */
     public Ledger(

@@ -37,6 +37,7 @@ final class LedgerBuilder {
     SortedMap<NodeName, Ledger.Writes> writes;
     SlotSet givenUp;
     AccessLedger access;
+    LedgerDetails details;
 
     LedgerBuilder(Ledger from) {
         this.cluster = from.cluster();
@@ -62,6 +63,7 @@ final class LedgerBuilder {
         this.writes = from.writes();
         this.givenUp = from.givenUp();
         this.access = from.access();
+        this.details = from.details();
     }
 
     Ledger ledger() {
@@ -88,6 +90,7 @@ final class LedgerBuilder {
                 memory,
                 writes,
                 givenUp,
-                access);
+                access,
+ details);
     }
 }

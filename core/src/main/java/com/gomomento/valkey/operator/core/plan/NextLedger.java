@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
@@ -81,6 +82,7 @@ final class NextLedger {
                 .givenUp()
                 .plus(draft.givenUp())
                 .minus(situation.cluster().servedSlots());
+        next.details = next.details.withEpochFloor(EpochLead.next(situation, draft.actions()));
         return next.ledger();
     }
 

@@ -282,18 +282,26 @@ public sealed interface ValkeyAction extends Action {
 
     /**
      * Give a primary the greatest config epoch ({@code CLUSTER BUMPEPOCH}). Otherwise peers may never believe that a node follows
-     * this primary: if that node led before, with a greater epoch, they take the news for old. Guard: it is a primary.
+     * this primary: if that node led before, with a greater epoch, they take the news for old. Guard: it is a primary, unless there is a floor.
+     *
+     * @param floor the epoch that a series of these commands is to reach; 0 for a single command. A server that has the greatest epoch
+     *     keeps it, so servers take turns, and replicas take part.
      */
-    record BumpEpoch(NodeName node, NodeId nodeId) implements ValkeyAction {
-        @Override
-        public String key() {
-            return "bump config epoch of " + node;
+    record BumpEpoch(NodeName node, NodeId nodeId, long floor) implements ValkeyAction {
+        /** Raises the epoch once. */
+        public BumpEpoch(NodeName node, NodeId nodeId) {
+            this(node, nodeId, 0);
         }
 
-        /** Gossip reaches all nodes in this time. */
+        @Override
+        public String key() {
+            return "bump config epoch of " + node + (floor > 0 ? " towards " + floor : "");
+        }
+
+        /** Gossip reaches all nodes in this time. A step of a series shows in the server's own epoch at once. */
         @Override
         public Duration settles() {
-            return Duration.ofSeconds(20);
+            return floor > 0 ? Duration.ZERO : Duration.ofSeconds(20);
         }
     }
 }

@@ -64,7 +64,7 @@ class FailureTest {
         scene.node(0, 1).offset = 10;
         scene.node(0, 2).offset = 20;
         scene.node(1, 1).offset = 20;
-        Plan plan = scene.plan();
+        Plan plan = Plans.afterBumps(scene);
 
         assertThat(actions(plan, ValkeyAction.Failover.class))
                 .extracting(ValkeyAction.Failover::node)

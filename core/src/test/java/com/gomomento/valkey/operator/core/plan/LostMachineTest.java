@@ -99,7 +99,7 @@ class LostMachineTest {
                 .isEqualTo(givenUp.name);
 
         givenUp.terminating = true;
-        assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+        assertThat(only(Plans.afterBumps(scene), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
         scene.ledger = Ledger.EMPTY;
         assertThat(actions(scene.plan(), ValkeyAction.Failover.class)).isEmpty();
     }
@@ -320,6 +320,7 @@ class LostMachineTest {
                 .contains("once pod " + scene.node(0, 1).name + " answers, which runs and may have been elected");
 
         beyond.forEach(node -> node.ready = false);
-        assertThat(scene.plan().actions()).anyMatch(ValkeyAction.Forget.class::isInstance);
+        scene.add(2, 0).met = true;
+        assertThat(Plans.afterBumps(scene).actions()).anyMatch(ValkeyAction.Forget.class::isInstance);
     }
 }

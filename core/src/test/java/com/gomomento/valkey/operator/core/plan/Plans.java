@@ -68,6 +68,24 @@ final class Plans {
         return found.getFirst();
     }
 
+    /** Carries out the raises of epochs as servers do, and returns the first plan without any. No shard gets a new primary before. */
+    static Plan afterBumps(Scene scene) {
+        for (int step = 0; step < 30; step++) {
+            Plan plan = scene.planAndRemember();
+            List<ValkeyAction.BumpEpoch> bumps = actions(plan, ValkeyAction.BumpEpoch.class);
+            if (bumps.isEmpty()) {
+                return plan;
+            }
+            assertThat(actions(plan, ValkeyAction.Failover.class)).isEmpty();
+            assertThat(actions(plan, ValkeyAction.Forget.class)).noneMatch(ValkeyAction.Forget::withSlots);
+            bumps.stream()
+                    .map(bump -> scene.node(bump.node()))
+                    .filter(node -> node.epoch < scene.nextEpoch() - 1)
+                    .forEach(node -> node.epoch = scene.nextEpoch());
+        }
+        throw new AssertionError("the epochs rise for ever");
+    }
+
     /** Whether the operator does something within two hours in which nothing else changes. */
     static boolean comesTo(Scene scene, Predicate<Action> wanted) {
         for (int step = 0; step < 40; step++) {

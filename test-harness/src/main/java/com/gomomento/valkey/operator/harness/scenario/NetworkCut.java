@@ -53,6 +53,12 @@ public final class NetworkCut implements AutoCloseable {
             return new Traffic("ip SIDE " + PODS + " ip SIDE != " + address(other) + " drop");
         }
 
+        /** Those of all pods but these. */
+        public static Traffic ofAllPodsBut(List<Pod> others) {
+            return new Traffic("ip SIDE " + PODS + " ip SIDE != "
+                    + others.stream().map(Traffic::address).collect(Collectors.joining(", ", "{ ", " }")) + " drop");
+        }
+
         /** Those of the cluster bus: servers hold each other dead while clients, and replication, get through. */
         public static Traffic ofTheBus() {
             return new Traffic("tcp dport " + BUS_PORT + " drop; tcp sport " + BUS_PORT + " drop");

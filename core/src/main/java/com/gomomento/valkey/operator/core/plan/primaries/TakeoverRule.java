@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.rule.SmallerSide;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -31,7 +32,7 @@ import java.util.Optional;
  *
  * <p>Evidence: Kubernetes says that the primary has ended. Other primaries count as alive if they only don't answer the operator.
  * The replica has a whole copy. Silent siblings that may have more get 10 s, and as long as they are Ready if the
- * replica is cut off from them, too.
+ * replica is cut off from them, too. If the lost primaries may have elected a replica beyond a cut, this side gets higher epochs first.
  *
  * <p>Guard: the replica still follows that primary, and has lost it.
  *
@@ -149,7 +150,7 @@ public final class TakeoverRule implements Rule {
                     "shard " + shard.id().index() + " has no primary; waiting until replica " + best.name()
                             + " notices it");
             draft.wakeWhenNoticed();
-        } else {
+        } else if (!SmallerSide.holdsTakeover(situation, draft)) {
             draft.because(
                     Reason.Kind.UNSERVED,
                     "shard " + shard.id().index() + " has no primary and " + why + "; replica " + best.name()

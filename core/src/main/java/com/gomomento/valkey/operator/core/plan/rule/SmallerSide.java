@@ -7,15 +7,25 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 
 /**
- * Keeps the smaller side of a cut in the network from becoming a majority. Giving up or replacing a lost shard changes who may vote. A
+ * Keeps the smaller side of a cut in the network from becoming a majority. A takeover, or giving up or replacing a lost shard, changes who may vote. A
  * primary on the operator's side would then serve again, beside the successor that the other side has elected.
  */
 public final class SmallerSide {
 
     private SmallerSide() {}
 
-    /** True if a primary is in a minority, and has a replica that only its kubelet reaches. Tells users so. */
+    /** True if lost slots must not get a new owner yet. Tells users why, and raises epochs if that is what is missing. */
     public static boolean mustWait(Situation situation, Draft draft) {
+        return awaitsReplica(situation, draft) || EpochLead.isLacking(situation, draft);
+    }
+
+    /** Like {@link #mustWait}, for a takeover. It does not wait if the primaries that are missing are too few to have elected anybody. */
+    public static boolean holdsTakeover(Situation situation, Draft draft) {
+        return EpochLead.isMajorityMissing(situation) && mustWait(situation, draft);
+    }
+
+    /** True if a primary is in a minority, and has a replica that only its kubelet reaches. Tells users so. */
+    private static boolean awaitsReplica(Situation situation, Draft draft) {
         Optional<Member> beyond = situation.shards().values().stream()
                 .flatMap(shard -> shard.owner().filter(owner -> !owner.serves()).stream()
                         .flatMap(owner -> shard.members().stream().filter(member -> isCutOffFrom(owner, member))))

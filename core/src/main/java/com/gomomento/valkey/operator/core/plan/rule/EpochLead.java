@@ -1,0 +1,175 @@
+package com.gomomento.valkey.operator.core.plan.rule;
+
+import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.LedgerDetails.EpochFloor;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction.BumpEpoch;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives the operator's side of a cut higher config epochs than the other side can have reached, before that side is given up.
+ *
+ * <p>If most primaries are beyond the cut, they elect the replicas that are with them. When the network is back, the higher epoch wins, and
+ * the loser copies the winner. A primary that the operator has brought back into service would then lose all writes since. With the
+ * higher epoch it keeps them, and its rival can't stand for election again before it has copied them.
+ */
+public final class EpochLead {
+
+    /** Each election takes one epoch, and candidates that stand at the same time may have to try again. */
+    private static final int EPOCHS_A_RIVAL = 3;
+
+    /** Covers the end of a slot migration, and epochs that collide. */
+    private static final int SPARE_EPOCHS = 4;
+
+    /** Servers that have not passed an epoch on in this time are cut off from each other, too. Clients wait no longer for them. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private EpochLead() {}
+
+    /** True if the primaries that don't answer are enough to elect a replica or to move slots without the others. */
+    static boolean isMajorityMissing(Situation situation) {
+        long missing = situation.believedOwners().keySet().stream()
+                .filter(id -> !Succession.isLive(id, situation))
+                .count();
+        return !situation.spec().reach().isStandalone()
+                && missing > 1
+                && 2 * missing > situation.believedOwners().size();
+    }
+
+    /** True if the other side may still have higher epochs. Then it raises those of this side by a step, and tells users. */
+    static boolean isLacking(Situation situation, Draft draft) {
+        if (!isMajorityMissing(situation)) {
+            return false;
+        }
+        Optional<EpochFloor> floor = situation
+                .ledger()
+                .details()
+                .epochFloor()
+                .or(() -> newFloor(situation))
+                .filter(known -> known.since().plus(PATIENCE).isAfter(situation.now()));
+        if (floor.isEmpty()) {
+            return false;
+        }
+        List<Member> turn = turn(floor.get().epoch(), situation);
+        for (Member member : turn) {
+            Action bump = new BumpEpoch(member.name(), member.liveId(), floor.get().epoch());
+            if (!draft.actions().contains(bump)) {
+                draft.act(bump);
+            }
+        }
+        if (!turn.isEmpty()) {
+            draft.because(
+                    Reason.Kind.UNSERVED,
+                    "most primaries are out of reach; raising the config epochs of the other pods first,"
+ + " so that the lost pods can't erase newer writes if they come back");
+            draft.wakeWithin(POLL);
+        }
+        return !turn.isEmpty();
+    }
+
+    /** Returns an epoch that the other side can't have reached; empty if nothing there can take a new one. */
+    private static Optional<EpochFloor> newFloor(Situation situation) {
+        List<Member> unseen = situation.members().values().stream()
+                .filter(member -> mayRunUnseen(member, situation))
+                .toList();
+        long rivals = unseen.stream()
+                .filter(member -> !situation.cluster().isBelievedOwner(member))
+                .count();
+        if (unseen.stream().anyMatch(Member::ended)) {
+            // Replicas whose pods were deleted by force may be forgotten already. They introduce themselves again when they return.
+            rivals = Math.max(
+                    rivals,
+                    (long) owners(situation).size() * situation.spec().replicasPerShard());
+        }
+        return rivals > 0 || (!unseen.isEmpty() && isResharding(situation))
+                ? Optional.of(new EpochFloor(
+                        situation.cluster().highestEpoch() + EPOCHS_A_RIVAL * rivals + SPARE_EPOCHS, situation.now()))
+                : Optional.empty();
+    }
+
+    private static List<Member> owners(Situation situation) {
+        return situation.shards().values().stream()
+                .flatMap(shard -> shard.owner().stream())
+                .toList();
+    }
+
+    /** Returns the members that raise their epochs now; none if all is done that can be done. */
+    private static List<Member> turn(long floor, Situation situation) {
+        // A takeover picks the epoch after the highest that its replica has heard of.
+        List<Member> heirs = situation.shards().values().stream()
+                .flatMap(shard -> Succession.followers(shard, situation).stream())
+                .toList();
+        List<Member> low = owners(situation).stream().filter(owner -> epoch(owner) < floor).toList();
+        if (low.isEmpty() && heirs.stream().allMatch(heir -> heard(heir) >= floor)) {
+            return List.of();
+        }
+        List<Member> behind =
+                low.stream().filter(owner -> epoch(owner) < heard(owner)).toList();
+        if (!behind.isEmpty()) {
+            return behind;
+        }
+        // A server with the highest epoch keeps it, so another one has to pass it first.
+        List<Member> partners = situation.live().stream()
+                .filter(member -> !member.ownsSlots() && hasPeer(member, situation))
+                .toList();
+        if (partners.isEmpty()) {
+            // A primary that is alone waits for the new pods.
+            return low;
+        }
+        // Views don't show which replica has the highest epoch. The clock passes the turn on if the chosen one has it.
+        long count = situation.cluster().highestEpoch() + situation.now().getEpochSecond();
+        return List.of(partners.get(Math.floorMod(count, partners.size())));
+    }
+
+    private static boolean hasPeer(Member member, Situation situation) {
+        return situation.live().stream()
+                .anyMatch(other -> !other.is(member)
+                        && member.answer().orElseThrow().view().knows(other.liveId())
+                        && !Guards.dead(member.answer().orElseThrow(), other.liveId()));
+    }
+
+    private static long epoch(Member owner) {
+        return owner.self().orElseThrow().epoch().value();
+    }
+
+    private static long heard(Member member) {
+        return member.answer().orElseThrow().currentEpoch();
+    }
+
+    /** True if a member does not answer, and no kubelet has seen it end. A pod that was deleted by force may still run. */
+    private static boolean mayRunUnseen(Member member, Situation situation) {
+        boolean ended = member.pod().filter(Suspect::wasSeenToEnd).isPresent()
+                || Optional.ofNullable(situation.ledger().endings().get(member.name()))
+                        .filter(Ledger.End::finished)
+                        .isPresent();
+        return !member.live() && member.nodeId().isPresent() && !ended;
+    }
+
+    /** The target of a migration takes a new epoch when it ends, without any vote. */
+    private static boolean isResharding(Situation situation) {
+        return situation.slotsMove()
+                || situation.ledger().moving().filter(moving -> moving.slots() > 0).isPresent();
+    }
+
+    /** Returns what to remember after a plan with these actions. The floor must stay as it is while the epochs rise towards it. */
+    public static Optional<EpochFloor> next(Situation situation, List<Action> actions) {
+        if (!isMajorityMissing(situation)) {
+            return Optional.empty();
+        }
+        return situation.ledger().details().epochFloor().or(() -> actions.stream()
+                .filter(BumpEpoch.class::isInstance)
+                .map(action -> new EpochFloor(((BumpEpoch) action).floor(), situation.now()))
+                .filter(floor -> floor.epoch() > 0)
+                .findFirst());
+    }
+}

@@ -11,6 +11,9 @@ public final class InternalUsers {
     /** The operator logs in as this user. */
     public static final String OPERATOR = "_operator";
 
+    /** An operator subscribes to this channel on both ends while it moves slots key by key. Nothing is published there. */
+    public static final String MOVE_CHANNEL = OPERATOR + ":moves-slots";
+
     /** Replicas log in to their primary as this user, and so does the target of a slot migration to the source. */
     public static final String REPLICATION = "_replication";
 

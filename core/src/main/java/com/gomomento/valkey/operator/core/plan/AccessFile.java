@@ -45,6 +45,10 @@ public final class AccessFile {
     /** What the operator needs of standalone servers in addition: to change their roles, and to end a primary without a loss. */
     private static final String STANDALONE_RIGHTS = " +multi +exec +replicaof +client|pause +client|unpause +shutdown";
 
+    /** What the operator needs of sharded servers in addition: to keep another operator from moving slots at the same time. */
+    private static final String SHARDED_RIGHTS =
+            " &" + InternalUsers.MOVE_CHANNEL + " +subscribe +unsubscribe +pubsub|numsub";
+
     private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +info";
 
     /**
@@ -99,7 +103,7 @@ public final class AccessFile {
         lines.add(internal(
                 InternalUsers.OPERATOR,
                 valid.stream().map(Credentials::operator),
-                OPERATOR_RIGHTS + (standalone ? STANDALONE_RIGHTS : "") + OPERATOR_KEY_RIGHTS));
+                OPERATOR_RIGHTS + (standalone ? STANDALONE_RIGHTS : SHARDED_RIGHTS) + OPERATOR_KEY_RIGHTS));
         if (standalone) {
             lines.add(internal(
                     InternalUsers.IDENTITY,

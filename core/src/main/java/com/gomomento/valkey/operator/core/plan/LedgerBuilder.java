@@ -91,6 +91,6 @@ final class LedgerBuilder {
                 writes,
                 givenUp,
                 access,
- details);
+                details);
     }
 }

@@ -14,6 +14,12 @@ public final class MoveLimits {
     /** For this long after the target was given slots, the source may be told so without another look. */
     public static final Duration FRESH = Duration.ofMillis(400);
 
+    /** A call that has locked both ends of a move opens and assigns slots only for this long. */
+    public static final Duration LOCK_USABLE = Duration.ofSeconds(10);
+
+    /** After this time, another operator may end that lock. The rest of the time is for commands that are slow on their way. */
+    public static final Duration LOCK_EXPIRES = Duration.ofSeconds(20);
+
     private final long cpuMillis;
     private final long memoryBytes;
     private final Optional<Duration> nodeTimeout;

@@ -99,7 +99,8 @@ class LostMachineTest {
                 .isEqualTo(givenUp.name);
 
         givenUp.terminating = true;
-        assertThat(only(Plans.afterBumps(scene), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+        assertThat(only(Plans.afterBumps(scene), ValkeyAction.Failover.class).node())
+                .isEqualTo(scene.node(0, 1).name);
         scene.ledger = Ledger.EMPTY;
         assertThat(actions(scene.plan(), ValkeyAction.Failover.class)).isEmpty();
     }

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @DisturbsKubernetes
 class CutOffMajorityIT {
 
-    private static final Duration HEALING = Duration.ofSeconds(120);
+    private static final Duration HEALING = Duration.ofMinutes(2);
 
     /** Its slot is in the last third. */
     private static final String CART = "cart:{a}";
@@ -34,7 +33,8 @@ class CutOffMajorityIT {
         scenario.bench().machines().freezeKubelet(machine);
         try {
             List<NetworkCut> cuts = beyond.stream()
-                    .map(pod -> scenario.faults().cut(pod, NetworkCut.Way.BOTH, NetworkCut.Traffic.ofAllPodsBut(beyond)))
+                    .map(pod ->
+                            scenario.faults().cut(pod, NetworkCut.Way.BOTH, NetworkCut.Traffic.ofAllPodsBut(beyond)))
                     .toList();
             try {
                 Patience.until(HEALING, "the other side to elect its replica", () -> leads(cluster, rival));
@@ -47,7 +47,8 @@ class CutOffMajorityIT {
             } finally {
                 cuts.forEach(NetworkCut::close);
             }
-            Patience.until(HEALING, "one of the two to give way", () -> !leads(cluster, rival) || !leads(cluster, healthy));
+            Patience.until(
+                    HEALING, "one of the two to give way", () -> !leads(cluster, rival) || !leads(cluster, healthy));
         } finally {
             scenario.bench().machines().thawKubelet(machine);
         }

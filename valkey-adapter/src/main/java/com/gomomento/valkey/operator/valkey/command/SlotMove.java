@@ -42,6 +42,7 @@ final class SlotMove {
 
     private final ValkeyCommands executor;
     private final Lanes lanes;
+    private final MoveLock lock;
     private final MoveEnds ends;
     private final MoveCheck check;
     private final Seen source;
@@ -62,12 +63,14 @@ final class SlotMove {
     /**
      * Creates a move; {@link #run} starts it.
      *
+     * @param lock holds both ends since before the caller looked at them
      * @param source the slots' owner, which the caller has just looked at
      * @param target the new owner, which the caller has just looked at
      */
-    SlotMove(ValkeyCommands executor, Lanes lanes, MoveCheck check, Seen source, Seen target) {
+    SlotMove(ValkeyCommands executor, Lanes lanes, MoveLock lock, MoveCheck check, Seen source, Seen target) {
         this.executor = executor;
         this.lanes = lanes;
+        this.lock = lock;
         this.ends = new MoveEnds(executor);
         this.check = check;
         this.source = source;
@@ -225,6 +228,11 @@ final class SlotMove {
         if (loss.isPresent()) {
             throw new Stopped(loss.get());
         }
+        if (sender.sentAny() && !lock.isUsable()) {
+            // A large key has taken long. The next call finds the slots empty, and assigns them.
+            advanced = true;
+            return;
+        }
         SortedMap<Integer, Long> left = onSource.totals(slots);
         SlotSet empty = SlotSet.union(numbers(slots).stream()
                 // The source does not count a slot that it knows to be the target's.
@@ -233,9 +241,9 @@ final class SlotMove {
                 .toList());
         long stale = System.nanoTime() + MoveLimits.FRESH.toNanos();
         tell(target, setSlot(empty.and(moving), "NODE", target.now().id()));
-        // While this operator was held up, another one may have moved the slots back. No server would then own them.
+        // An operator of an earlier release takes no lock, and may have moved the slots back while this one was held
+        // up.
         // A source that is not told hears of the new owner through gossip, or from the next call.
-        // This narrows the race and does not end it, because the command itself can be slow on its way.
         if (System.nanoTime() < stale) {
             tell(source, setSlot(empty, "NODE", target.now().id()));
         }
@@ -259,10 +267,17 @@ final class SlotMove {
     }
 
     private void tell(Seen node, List<List<String>> commands) throws NoAnswer, Stopped {
-        if (!commands.isEmpty()) {
+        if (commands.isEmpty()) {
+            return;
+        }
+        lock.check();
+        try {
             for (Reply reply : lanes.ask(node, commands)) {
                 texts(reply);
             }
+        } catch (NoAnswer e) {
+            lock.keep();
+            throw e;
         }
     }
 

@@ -16,6 +16,8 @@ import com.gomomento.valkey.operator.valkey.command.ValkeyCommands.Unseen;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -29,8 +31,10 @@ final class SlotMover {
     private final Lanes lanes;
     private final FunctionCopy functions;
     private final MoveEnds ends;
+    private final Supplier<MoveLock> locks;
 
-    SlotMover(ValkeyCommands executor, Lanes lanes, FunctionCopy functions) {
+    SlotMover(ValkeyCommands executor, Lanes lanes, FunctionCopy functions, Supplier<MoveLock> locks) {
+        this.locks = locks;
         this.executor = executor;
         this.lanes = lanes;
         this.functions = functions;
@@ -49,18 +53,60 @@ final class SlotMover {
             return new Rejected(action.target().name() + " is no longer at "
                     + action.target().ip());
         }
+        return checked(
+                source,
+                target,
+                action,
+                seen -> action.method() == MoveSlots.Method.ATOMIC
+                        ? prepared(
+                                source,
+                                seen,
+                                action,
+                                (_, obstacle) -> obstacle.<ActionResult>map(Rejected::new)
+                                        .orElseGet(atomic))
+                        : keyByKey(source, seen, action));
+    }
+
+    /** Looks at the target, and goes on if both ends allow the move. */
+    private ActionResult checked(Seen source, Target target, MoveSlots action, Function<Seen, ActionResult> move) {
         return switch (executor.look(target)) {
             case Unseen unseen -> new Rejected(action.target().name() + ": " + unseen.reason());
             case Seen seen ->
                 switch (Guards.checkBothEnds(action, source.now(), seen.now())) {
                     case Guards.No no -> new Rejected(no.reason());
                     case Guards.Done done -> new AlreadyDone();
-                    case Guards.Go go -> run(source, seen, action, atomic);
+                    case Guards.Go go -> move.apply(seen);
                 };
         };
     }
 
-    private ActionResult run(Seen source, Seen target, MoveSlots action, Supplier<ActionResult> atomic) {
+    /** Locks both ends, and looks at them again, because another operator may have moved slots until then. */
+    private ActionResult keyByKey(Seen sourceBefore, Seen targetBefore, MoveSlots action) {
+        try (MoveLock lock = locks.get()) {
+            lock.take(sourceBefore, targetBefore);
+            return executor.guarded(
+                    sourceBefore.target(),
+                    action,
+                    source -> checked(
+                            source, targetBefore.target(), action, target -> keyByKey(source, target, action, lock)));
+        } catch (NoAnswer e) {
+            return new Rejected("the check before the move failed: " + e.sentence());
+        } catch (SlotMove.Stopped e) {
+            return new Rejected("the check before the move failed: " + e.sentence());
+        }
+    }
+
+    private ActionResult keyByKey(Seen source, Seen target, MoveSlots action, MoveLock lock) {
+        return prepared(source, target, action, (check, obstacle) -> {
+            // An open slot has keys on both sides, so it is finished as far as that is possible.
+            SlotSet slots = obstacle.isPresent() ? SlotMove.open(action.slots(), source, target) : action.slots();
+            return run(new SlotMove(executor, lanes, lock, check, source, target), slots, obstacle);
+        });
+    }
+
+    /** Copies the functions, and passes on what keeps the target from taking all data, if anything does. */
+    private ActionResult prepared(
+            Seen source, Seen target, MoveSlots action, BiFunction<MoveCheck, Optional<String>, ActionResult> move) {
         MoveCheck check;
         Optional<String> obstacle;
         try {
@@ -71,12 +117,7 @@ final class SlotMover {
         } catch (SlotMove.Stopped e) {
             return new Rejected("the check before the move failed: " + e.sentence());
         }
-        if (action.method() == MoveSlots.Method.ATOMIC) {
-            return obstacle.<ActionResult>map(Rejected::new).orElseGet(atomic);
-        }
-        // An open slot has keys on both sides, so it is finished as far as that is possible.
-        SlotSet slots = obstacle.isPresent() ? SlotMove.open(action.slots(), source, target) : action.slots();
-        return run(new SlotMove(executor, lanes, check, source, target), slots, obstacle);
+        return move.apply(check, obstacle);
     }
 
     private static ActionResult run(SlotMove move, SlotSet slots, Optional<String> obstacle) {

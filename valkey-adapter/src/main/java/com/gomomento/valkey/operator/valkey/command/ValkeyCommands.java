@@ -64,7 +64,11 @@ public final class ValkeyCommands {
         this.limits = limits;
         this.introduction = new Introduction(this, fanOut, limits);
         this.functions = new FunctionCopy(this);
-        this.slots = new SlotMover(this, new Lanes(this, connections, fanOut, limits), functions);
+        this.slots = new SlotMover(
+                this,
+                new Lanes(this, connections, fanOut, limits),
+                functions,
+                () -> new MoveLock(this, connections, limits.command()));
     }
 
     /** The state of a node before it is changed. */
@@ -93,7 +97,8 @@ public final class ValkeyCommands {
         return guarded(replica, takeover, seen -> tell(seen, List.of("CLUSTER", "FAILOVER", "FORCE")));
     }
 
-    private ActionResult guarded(Target target, ValkeyAction action, Function<Seen, ActionResult> command) {
+    /** Looks at a node, and runs the command if its guard allows it. */
+    ActionResult guarded(Target target, ValkeyAction action, Function<Seen, ActionResult> command) {
         return switch (look(target)) {
             case Unseen unseen -> new Rejected(action.node() + ": " + unseen.reason());
             case Seen seen ->

@@ -71,6 +71,11 @@ public final class Connections implements AutoCloseable {
         return chosen;
     }
 
+    /** Opens a connection that nobody else uses. The caller closes it. */
+    public AdminConnection own(Target target) throws NoAnswer {
+        return connect(target, 0);
+    }
+
     private static AdminConnection replace(AdminConnection current, AdminConnection fresh) {
         current.close();
         return fresh;

@@ -62,7 +62,8 @@ public final class EpochLead {
         }
         List<Member> turn = turn(floor.get().epoch(), situation);
         for (Member member : turn) {
-            Action bump = new BumpEpoch(member.name(), member.liveId(), floor.get().epoch());
+            Action bump =
+                    new BumpEpoch(member.name(), member.liveId(), floor.get().epoch());
             if (!draft.actions().contains(bump)) {
                 draft.act(bump);
             }
@@ -71,7 +72,7 @@ public final class EpochLead {
             draft.because(
                     Reason.Kind.UNSERVED,
                     "most primaries are out of reach; raising the config epochs of the other pods first,"
- + " so that the lost pods can't erase newer writes if they come back");
+                            + " so that the lost pods can't erase newer writes if they come back");
             draft.wakeWithin(POLL);
         }
         return !turn.isEmpty();
@@ -86,10 +87,10 @@ public final class EpochLead {
                 .filter(member -> !situation.cluster().isBelievedOwner(member))
                 .count();
         if (unseen.stream().anyMatch(Member::ended)) {
-            // Replicas whose pods were deleted by force may be forgotten already. They introduce themselves again when they return.
+            // Replicas whose pods were deleted by force may be forgotten already. They introduce themselves again when
+            // they return.
             rivals = Math.max(
-                    rivals,
-                    (long) owners(situation).size() * situation.spec().replicasPerShard());
+                    rivals, (long) owners(situation).size() * situation.spec().replicasPerShard());
         }
         return rivals > 0 || (!unseen.isEmpty() && isResharding(situation))
                 ? Optional.of(new EpochFloor(
@@ -109,7 +110,8 @@ public final class EpochLead {
         List<Member> heirs = situation.shards().values().stream()
                 .flatMap(shard -> Succession.followers(shard, situation).stream())
                 .toList();
-        List<Member> low = owners(situation).stream().filter(owner -> epoch(owner) < floor).toList();
+        List<Member> low =
+                owners(situation).stream().filter(owner -> epoch(owner) < floor).toList();
         if (low.isEmpty() && heirs.stream().allMatch(heir -> heard(heir) >= floor)) {
             return List.of();
         }
@@ -158,7 +160,11 @@ public final class EpochLead {
     /** The target of a migration takes a new epoch when it ends, without any vote. */
     private static boolean isResharding(Situation situation) {
         return situation.slotsMove()
-                || situation.ledger().moving().filter(moving -> moving.slots() > 0).isPresent();
+                || situation
+                        .ledger()
+                        .moving()
+                        .filter(moving -> moving.slots() > 0)
+                        .isPresent();
     }
 
     /** Returns what to remember after a plan with these actions. The floor must stay as it is while the epochs rise towards it. */
@@ -166,10 +172,14 @@ public final class EpochLead {
         if (!isMajorityMissing(situation)) {
             return Optional.empty();
         }
-        return situation.ledger().details().epochFloor().or(() -> actions.stream()
-                .filter(BumpEpoch.class::isInstance)
-                .map(action -> new EpochFloor(((BumpEpoch) action).floor(), situation.now()))
-                .filter(floor -> floor.epoch() > 0)
-                .findFirst());
+        return situation
+                .ledger()
+                .details()
+                .epochFloor()
+                .or(() -> actions.stream()
+                        .filter(BumpEpoch.class::isInstance)
+                        .map(action -> new EpochFloor(((BumpEpoch) action).floor(), situation.now()))
+                        .filter(floor -> floor.epoch() > 0)
+                        .findFirst());
     }
 }

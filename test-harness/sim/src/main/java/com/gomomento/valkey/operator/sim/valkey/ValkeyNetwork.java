@@ -33,6 +33,7 @@ public final class ValkeyNetwork {
     private static final long SMALL_KEY_BYTES = 100;
 
     private final Timeline timeline;
+    private final MoveLocks moveLocks = new MoveLocks(this);
     private final Dice dice;
     private final Gossip gossip = new Gossip(this);
     private final Ports ports = new Ports(this);
@@ -240,7 +241,13 @@ public final class ValkeyNetwork {
         return dice.next();
     }
 
-    void after(long delayMillis, Runnable what) {
+    /** Returns who moves slots key by key on which servers. */
+    public MoveLocks moveLocks() {
+        return moveLocks;
+    }
+
+    /** Lets something happen on the network after this time. */
+    public void after(long delayMillis, Runnable what) {
         timeline.after(delayMillis, what);
     }
 

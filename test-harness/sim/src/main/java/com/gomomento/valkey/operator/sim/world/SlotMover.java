@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.MoveLimits;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.sim.valkey.LargeKeys;
+import com.gomomento.valkey.operator.sim.valkey.MoveLocks;
 import com.gomomento.valkey.operator.sim.valkey.Reply;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
@@ -30,19 +31,23 @@ import java.util.function.IntFunction;
  *   <li>Assign the slots without keys to the target, first on the target.
  * </ol>
  *
- * <p>Time passes between the steps, and the call may be cut off between any two of them.
+ * <p>Time passes between the steps, and the call may be cut off between any two of them. Commands that were cut off may arrive seconds later.
  */
 final class SlotMover {
 
     private static final int SLOTS_AT_A_TIME = 128;
     private static final int KEYS_AT_A_TIME = 16;
     private static final int BATCHES_A_CALL = 12;
+    private static final long LATEST_MILLIS = 9_000;
+    private static final String NO_ANSWER = "no answer within 2 s";
 
     private final ValkeyNetwork network;
     private final Server source;
     private final Server target;
     private final BooleanSupplier goesOn;
+    private Optional<MoveLocks.Lock> lock = Optional.empty();
     private boolean begun;
+    private boolean unanswered;
 
     /**
      * Prepares a move between two servers.
@@ -69,8 +74,18 @@ final class SlotMover {
             return CommandRunner.result(
                     source.migrateSlots(action.slots(), action.target().nodeId()));
         }
-        SlotSet own = from.self().slots();
-        SlotSet given = to.self().slots();
+        lock = network.moveLocks().take(source, target);
+        if (lock.isEmpty()) {
+            return new ActionResult.Rejected("another move of slots on " + action.node() + " is not over yet");
+        }
+        try {
+            return keyByKey(action, from.self().slots(), to.self().slots());
+        } finally {
+            lock.filter(_ -> !unanswered).ifPresent(MoveLocks.Lock::release);
+        }
+    }
+
+    private ActionResult keyByKey(MoveSlots action, SlotSet own, SlotSet given) {
         SlotSet rest = action.slots().and(own.plus(open(source, target.id(), true)));
         MoveCheck check = new MoveCheck(
                 LargeKeys.end(action.node(), source),
@@ -112,7 +127,7 @@ final class SlotMover {
         return each(importing, slot -> target.setSlotImporting(slot, source.id()))
                 .or(() -> each(migrating, slot -> source.setSlotMigrating(slot, target.id())))
                 .or(() -> block(slots, name))
-                .or(() -> each(slots, this::drain))
+                .or(() -> drain(slots))
                 .or(() -> give(slots, moving));
     }
 
@@ -123,6 +138,10 @@ final class SlotMover {
                 .findFirst();
         large.ifPresent(_ -> LargeKeys.block(network, source));
         return large.map(key -> MoveHarm.blocked(key, name, LargeKeys.PAUSE, "no answer"));
+    }
+
+    private Optional<String> drain(SlotSet slots) {
+        return goesOn.getAsBoolean() ? send(slots, this::drain) : Optional.of(NO_ANSWER);
     }
 
     private Reply drain(int slot) {
@@ -151,16 +170,28 @@ final class SlotMover {
             return Optional.empty();
         }
         if (!goesOn.getAsBoolean()) {
-            return Optional.of("no answer within 2 s");
+            unanswered = true;
+            // The time stands in for chance, so that this draws nothing from the dice of the world.
+            if (network.now() % 2 == 1) {
+                network.after(network.now() * 7919 % LATEST_MILLIS, () -> send(slots, command));
+            }
+            return Optional.of(NO_ANSWER);
+        }
+        if (lock.filter(MoveLocks.Lock::isUsable).isEmpty()) {
+            return Optional.of("the move has taken too long to go on without another look");
         }
         if (network.now() > staleMillis) {
             return Optional.empty();
         }
+        return send(slots, command);
+    }
+
+    private static Optional<String> send(SlotSet slots, IntFunction<Reply> command) {
         for (SlotRange range : slots.ranges()) {
             for (int slot = range.first(); slot <= range.last(); slot++) {
                 Reply reply = command.apply(slot);
                 if (!reply.done()) {
-                    return Optional.of(reply.kind() == Reply.Kind.SILENCE ? "no answer within 2 s" : reply.text());
+                    return Optional.of(reply.kind() == Reply.Kind.SILENCE ? NO_ANSWER : reply.text());
                 }
             }
         }

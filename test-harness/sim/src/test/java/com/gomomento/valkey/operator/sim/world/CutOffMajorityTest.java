@@ -56,7 +56,7 @@ class CutOffMajorityTest {
 
     private static void cut(World world) {
         String machine = world.machines().up().stream()
-                .max(Comparator.comparing(name -> serving(world).stream()
+                .max(Comparator.comparingLong(name -> serving(world).stream()
                         .filter(server -> addresses(world, name).contains(server.ip()))
                         .count()))
                 .orElseThrow();

@@ -206,6 +206,19 @@ class RecoveryFirstTest {
         assertThat(created(world.step()).spec().server().image()).isEqualTo("docker.io/valkey/valkey:9.1.99");
     }
 
+    @Test
+    void theBackOffOfACrashingSuccessorDoesNotKeepTheShardDownForMinutes() {
+        for (int crash = 0; crash < 10; crash++) {
+            SceneNode successor = scene.add(0, 1).died("Error", 1, "");
+            world.step();
+            scene.nodes.remove(successor);
+        }
+        world.kill(List.of(primary, replica));
+
+        assertThat(starts(world.step())).isEmpty();
+        assertThat(starts(world.stepAfter(31))).hasSize(1);
+    }
+
     /** All servers end just after the image was changed. Returns the first pod for shard 0. */
     private KubernetesAction.CreateMember startDuringUpdate() {
         keepPods();

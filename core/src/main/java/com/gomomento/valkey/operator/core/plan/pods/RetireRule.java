@@ -52,6 +52,7 @@ public final class RetireRule implements Rule {
                     .forEach(member -> delete(member, 0, draft));
             return;
         }
+        RoomForRefill.make(situation, draft);
         for (Shard shard : situation.shards().values()) {
             if (shard.wanted()) {
                 retireSurplus(shard, situation, draft);

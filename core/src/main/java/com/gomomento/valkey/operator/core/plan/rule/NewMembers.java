@@ -24,6 +24,9 @@ public final class NewMembers {
 
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
+    /** The crashes may be those of a rolling update's pods, and say nothing about a start from a volume. */
+    private static final Duration MAX_DELAY_WHILE_DOWN = Duration.ofSeconds(30);
+
     private NewMembers() {}
 
     /**
@@ -86,14 +89,14 @@ public final class NewMembers {
 
     /**
      * True if the next try in this shard is not due yet. The first death is answered at once. The n-th in a row waits 2^(n-1)
-     * seconds, 5 min at most.
+     * seconds, 5 min at most, and 30 s if the shard starts from a volume.
      */
     public static boolean mustWait(Shard shard, Situation situation, Draft draft) {
+        Duration longest = draft.volumes().recovers(shard.id()) ? MAX_DELAY_WHILE_DOWN : MAX_DELAY;
         Optional<Instant> notBefore = situation
                 .deaths()
                 .crashing(shard.id())
-                .map(crashes ->
-                        crashes.lastAt().plus(Backoff.after(crashes.count(), Duration.ofSeconds(1), MAX_DELAY)));
+                .map(crashes -> crashes.lastAt().plus(Backoff.after(crashes.count(), Duration.ofSeconds(1), longest)));
         boolean waits = notBefore.filter(situation.now()::isBefore).isPresent();
         if (waits) {
             draft.wakeBy(notBefore.orElseThrow());

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.rescue;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
@@ -8,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -61,8 +63,25 @@ public final class Heir {
 
     private static boolean follows(Reachable replica, Reachable primary) {
         return replica.clusterOk()
+                && (reachesMajority(primary) || knowsAllVoters(replica, primary))
                 && replica.self().primary().equals(Optional.of(primary.id()))
                 && replica.replication().filter(ReplicaLink::up).isPresent()
                 && primary.offset().bytes() - replica.offset().bytes() <= ServerConfig.MAX_BEHIND_BYTES;
+    }
+
+    private static boolean reachesMajority(Reachable primary) {
+        List<MemberBelief> voters = primary.view().voters();
+        long reached = voters.stream()
+                .filter(line -> line.health() == MemberBelief.Health.OK && line.linkUp())
+                .count();
+        return 2 * reached > voters.size();
+    }
+
+    /**
+     * A new replica may not have heard of the other primaries yet. It would take the vote of its own for a majority, and serve on the smaller
+     * side of a cut in the network.
+     */
+    private static boolean knowsAllVoters(Reachable replica, Reachable primary) {
+        return replica.view().voters().size() >= primary.view().voters().size();
     }
 }

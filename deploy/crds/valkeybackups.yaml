@@ -64,7 +64,7 @@ spec:
               properties:
                 state:
                   type: string
-                  description: The state in one word. Only a Completed backup can be restored.
+                  description: The state in one word. It is Running only while a mover runs. Only a Completed backup can be restored.
                   enum: [Pending, Running, Completed, Failed]
                 message:
                   type: string

@@ -1114,6 +1114,38 @@ spec:
                             86400. Default: 3600. Example: 600
                           minimum: 1
                           maximum: 86400
+                mover:
+                  type: object
+                  description: The pod that runs a backup, a restore or an import. A change applies to the next such pod.
+                  properties:
+                    resources:
+                      type: object
+                      description: >-
+                        What the mover gets, both as request and as limit. For what is not set, the operator finds an amount that
+                        the namespace accepts.
+                      properties:
+                        cpu:
+                          description: Cores, such as 500m or 2. Up to 32 characters.
+                          x-kubernetes-int-or-string: true
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: >-
+                                type(self) == int ? self >= 1
+                                : isQuantity(string(self)) && quantity(string(self)).compareTo(quantity('1m')) >= 0
+                              messageExpression: >-
+                                'cpu is \'' + string(self) + '\', allowed is a quantity of 1m or more, such as 500m or 2'
+                              message: cpu must be a quantity of 1m or more, such as 500m or 2
+                        memory:
+                          description: Bytes, such as 256Mi or 1Gi; 64Mi or more. Up to 32 characters.
+                          x-kubernetes-int-or-string: true
+                          maxLength: 32
+                          x-kubernetes-validations:
+                            - rule: >-
+                                type(self) == int ? self >= 67108864
+                                : isQuantity(string(self)) && quantity(string(self)).compareTo(quantity('64Mi')) >= 0
+                              messageExpression: >-
+                                'memory is \'' + string(self) + '\', allowed is a quantity of 64Mi or more, such as 256Mi or 1Gi'
+                              message: memory must be a quantity of 64Mi or more, such as 256Mi or 1Gi
                 paused:
                   type: boolean
                   description: >-

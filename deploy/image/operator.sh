@@ -49,13 +49,15 @@ for jar in "$WORK"/maven/valkey-operator-mover/{valkey-operator-mover-*,lib/*}.j
     fi
     mover_path+=("/$OPERATOR_HOME/$folder/${jar##*/}")
 done
-{
+mover_args() {
     echo "-XX:AOTCache=/$OPERATOR_HOME/mover.aot"
-    cat "$RECIPE/mover.args"
+    cat "$@"
     echo "-cp"
     printf '%s\n' "${mover_path[@]}" | LC_ALL=C sort | paste -sd:
     echo com.gomomento.valkey.operator.mover.Main
-} >"$home/mover.args"
+}
+mover_args "$RECIPE/mover.args" >"$home/mover.args"
+mover_args "$RECIPE"/{mover,small-mover}.args >"$home/small-mover.args"
 {
     echo "-XX:AOTCache=/$OPERATOR_HOME/volume.aot"
     cat "$RECIPE/volume.args"

@@ -26,7 +26,16 @@ accepted:
     spec: {backup: {store: {s3: {bucket: b}}}}
   - before: {backup: {store: {s3: {bucket: b}}}}
     spec: {backup: {store: {volume: {claimName: backups}}}}
+  - spec: {mover: {resources: {cpu: 2, memory: 1Gi}}}
+    stored: {mover: {resources: {cpu: 2, memory: 1Gi}}}
+  - spec: {mover: {resources: {cpu: 500m}}}
 refused:
+  - spec: {mover: {resources: {cpu: fast}}}
+    field: spec.mover.resources.cpu
+    because: cpu is 'fast', allowed is a quantity of 1m or more, such as 500m or 2
+  - spec: {mover: {resources: {memory: 256m}}}
+    field: spec.mover.resources.memory
+    because: memory is '256m', allowed is a quantity of 64Mi or more, such as 256Mi or 1Gi
   - spec: {backup: {schedule: "@daily"}}
     field: spec.backup.store
     because: Required value

@@ -67,10 +67,10 @@ public record BackupView(
                 .toList();
     }
 
-    /** Returns the backup that is taken now, or next. */
+    /** Returns the backup that is taken now, or next. One that has begun keeps its turn, also while it waits for a mover. */
     public Optional<Backup> current() {
         return backups.stream()
                 .filter(Backup::isUnfinished)
-                .min(Comparator.comparing(backup -> backup.status().state() != BackupStatus.State.RUNNING));
+                .min(Comparator.comparing(backup -> backup.status().origin().isEmpty()));
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.backup;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -13,8 +14,14 @@ import java.util.Optional;
  *
  * @param token tells this task from every other one of the cluster
  * @param servers empty if it only deletes files
+ * @param serverSize what each server asks for. The mover takes the same if its namespace refuses the usual size.
  */
-public record MoverTask(String token, Job job, Optional<Servers> servers) {
+public record MoverTask(String token, Job job, Optional<Servers> servers, Optional<Resources> serverSize) {
+
+    /** Creates a task without the size of the servers. */
+    public MoverTask(String token, Job job, Optional<Servers> servers) {
+        this(token, job, servers, Optional.empty());
+    }
     /** The kind of work. */
     public sealed interface Job {
         /** Returns the user with which such a mover logs in, and after which its pod is named. */

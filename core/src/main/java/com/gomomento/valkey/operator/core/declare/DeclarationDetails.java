@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -13,7 +14,13 @@ public final class DeclarationDetails {
 
     /** Nothing further. */
     public static final DeclarationDetails NONE = new DeclarationDetails(
-            Reach.DEFAULT, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Conventions.NONE);
+            Reach.DEFAULT,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Conventions.NONE,
+            MoverResources.NONE);
 
     private final Reach reach;
     private final Optional<BackupSpec> backup;
@@ -21,6 +28,7 @@ public final class DeclarationDetails {
     private final Optional<Storage> storage;
     private final Optional<CaSource> caSource;
     private final Conventions conventions;
+    private final MoverResources moverResources;
 
     private DeclarationDetails(
             Reach reach,
@@ -28,7 +36,9 @@ public final class DeclarationDetails {
             Optional<Bootstrap> bootstrap,
             Optional<Storage> storage,
             Optional<CaSource> caSource,
-            Conventions conventions) {
+            Conventions conventions,
+            MoverResources moverResources) {
+        this.moverResources = moverResources;
         this.conventions = conventions;
         this.reach = reach;
         this.backup = backup;
@@ -44,7 +54,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #reach}. */
     public DeclarationDetails withReach(Reach other) {
-        return new DeclarationDetails(other, backup, bootstrap, storage, caSource, conventions);
+        return new DeclarationDetails(other, backup, bootstrap, storage, caSource, conventions, moverResources);
     }
 
     /** Returns {@code spec.backup}. */
@@ -54,7 +64,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #backup}. */
     public DeclarationDetails withBackup(Optional<BackupSpec> other) {
-        return new DeclarationDetails(reach, other, bootstrap, storage, caSource, conventions);
+        return new DeclarationDetails(reach, other, bootstrap, storage, caSource, conventions, moverResources);
     }
 
     /** Returns {@code spec.bootstrap}. */
@@ -64,7 +74,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #bootstrap}. */
     public DeclarationDetails withBootstrap(Optional<Bootstrap> other) {
-        return new DeclarationDetails(reach, backup, other, storage, caSource, conventions);
+        return new DeclarationDetails(reach, backup, other, storage, caSource, conventions, moverResources);
     }
 
     /** Returns {@code spec.storage}. */
@@ -74,7 +84,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #storage}. */
     public DeclarationDetails withStorage(Optional<Storage> other) {
-        return new DeclarationDetails(reach, backup, bootstrap, other, caSource, conventions);
+        return new DeclarationDetails(reach, backup, bootstrap, other, caSource, conventions, moverResources);
     }
 
     /** Returns {@code spec.tls.caSecretRef} or {@code spec.tls.caConfigMapRef}. */
@@ -84,7 +94,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #caSource}. */
     public DeclarationDetails withCaSource(Optional<CaSource> other) {
-        return new DeclarationDetails(reach, backup, bootstrap, storage, other, conventions);
+        return new DeclarationDetails(reach, backup, bootstrap, storage, other, conventions, moverResources);
     }
 
     /** Returns {@code spec.commonLabels}, {@code spec.commonAnnotations} and {@code spec.serviceAccountName}. */
@@ -94,7 +104,17 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #conventions}. */
     public DeclarationDetails withConventions(Conventions other) {
-        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, other);
+        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, other, moverResources);
+    }
+
+    /** Returns {@code spec.mover.resources}. */
+    public MoverResources moverResources() {
+        return moverResources;
+    }
+
+    /** Returns a copy with other {@link #moverResources}. */
+    public DeclarationDetails withMoverResources(MoverResources other) {
+        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, conventions, other);
     }
 
     @Override
@@ -104,18 +124,20 @@ public final class DeclarationDetails {
                 && backup.equals(that.backup)
                 && conventions.equals(that.conventions)
                 && bootstrap.equals(that.bootstrap)
+                && moverResources.equals(that.moverResources)
                 && storage.equals(that.storage)
                 && caSource.equals(that.caSource);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(reach, backup, bootstrap, storage, caSource, conventions);
+        return Objects.hash(reach, backup, bootstrap, storage, caSource, conventions, moverResources);
     }
 
     @Override
     public String toString() {
         return "DeclarationDetails[reach=" + reach + ", backup=" + backup + ", bootstrap=" + bootstrap + ", storage="
-                + storage + ", caSource=" + caSource + ", conventions=" + conventions + "]";
+                + storage + ", caSource=" + caSource + ", conventions=" + conventions + ", moverResources="
+                + moverResources + "]";
     }
 }

@@ -3,11 +3,13 @@ package com.gomomento.valkey.operator.core.plan;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** A write to a PersistentVolumeClaim, or to the pod that reads one. New claims come with {@link KubernetesAction.CreateMember}. */
@@ -64,8 +66,17 @@ public sealed interface VolumeAction extends Action {
         }
     }
 
-    /** Create the pod that reads a volume. It may run wherever {@code placement} lets members run. */
-    record Read(Volume volume, Placement placement) implements VolumeAction {
+    /**
+     * Create the pod that reads a volume. It may run wherever {@code placement} lets members run.
+     *
+     * @param serverSize what each server asks for. The pod takes the same if its namespace refuses the usual size.
+     */
+    record Read(Volume volume, Placement placement, Optional<Resources> serverSize) implements VolumeAction {
+
+        /** Creates the action without the size of the servers. */
+        public Read(Volume volume, Placement placement) {
+            this(volume, placement, Optional.empty());
+        }
 
         @Override
         public String key() {

@@ -26,7 +26,9 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A {@link Scene} with backups: it keeps what each step publishes, and the test plays the mover. */
 final class BackupScene {
@@ -42,6 +44,7 @@ final class BackupScene {
 
     DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(BackupSpec.of(STORE)));
     boolean usersAreInForce = true;
+    boolean scheduled = true;
     Optional<ClusterStatus> published;
     List<BackupAction> writes = List.of();
 
@@ -54,9 +57,15 @@ final class BackupScene {
         details = details.withBackup(Optional.of(new BackupSpec(STORE, schedule, retention, onLoss, Optional.empty())));
     }
 
+    /** Lets the API server refuse an action for the time being. */
+    void refuse(String key, int times) {
+        Ledger.Refusal refusal = new Ledger.Refusal("exceeded quota: pods", true, times, scene.now.plusSeconds(10));
+        scene.ledger = scene.ledger.withResults(new TreeMap<>(Map.of(key, refusal)), Map.of(), Map.of());
+    }
+
     Backup add(String name, Instant createdAt, BackupStatus status) {
         Backup backup =
-                new Backup(name, "uid-" + name, "1", createdAt, Scene.KEY.name(), true, Optional.empty(), status);
+                new Backup(name, "uid-" + name, "1", createdAt, Scene.KEY.name(), scheduled, Optional.empty(), status);
         backups.add(backup);
         return backup;
     }
@@ -93,7 +102,9 @@ final class BackupScene {
         writes = published
                 .map(status -> BackupPlanner.actions(declaration, observation, status, plan, plan.ledger(), scene.now))
                 .orElse(List.of());
-        writes.forEach(this::write);
+        writes.stream()
+                .filter(write -> !scene.ledger.refusals().containsKey(write.key()))
+                .forEach(this::write);
         VolumeScene.only(ObjectAction.Mark.class, plan).stream()
                 .flatMap(mark ->
                         mark.change().annotations().getOrDefault(ClusterNote.ANNOTATION, Optional.empty()).stream())

@@ -4,9 +4,12 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import java.util.List;
@@ -36,10 +39,8 @@ public final class MoverPod {
     static final String SOURCES = Markers.PREFIX + "sources";
     private static final String TASK = Markers.PREFIX + "task";
 
-    private static final long BASE_BYTES = 256L << 20;
-
-    /** A server takes no larger value in one command unless it is told to. */
-    private static final long LARGEST_VALUE = 512L << 20;
+    /** With less memory, the JVM gets the options of {@code deploy/image/small-mover.args}. */
+    private static final long SMALL_BELOW_BYTES = 192L << 20;
 
     /** A mover has no data, and another one can start on a Kubernetes node that works. */
     private static final int SECONDS_ON_LOST_NODE = 15;
@@ -58,9 +59,11 @@ public final class MoverPod {
     /**
      * Returns the pod.
      *
+     * @param resources from {@link PodSizes}
      * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
      */
-    public static Map<String, Object> pod(ClusterDeclaration owner, MoverTask task, String image, boolean fixedIds) {
+    public static Map<String, Object> pod(
+            ClusterDeclaration owner, MoverTask task, String image, Map<String, Object> resources, boolean fixedIds) {
         MoverUser user = task.job().user();
         MoverFiles files = new MoverFiles(owner, task);
         files.mount("tmp", "emptyDir", Map.of(), false);
@@ -72,7 +75,7 @@ public final class MoverPod {
 
         SortedMap<String, Object> spec = spec(owner, fixedIds);
         spec.put("volumes", files.volumes());
-        spec.put("containers", List.of(container(image, folder + "/task.json", task, files)));
+        spec.put("containers", List.of(container(image, folder + "/task.json", resources, files)));
         store(task.job()).flatMap(Store::serviceAccountName).ifPresent(name -> spec.put("serviceAccountName", name));
 
         return around(
@@ -104,9 +107,24 @@ public final class MoverPod {
                 .serviceAccount()
                 .ifPresent(account -> spec.putIfAbsent("serviceAccountName", account));
 
+        if (owner.podOptions().livenessFailures().isPresent()) {
+            spec.computeIfPresent("containers", (_, containers) -> withProbes((List<?>) containers));
+        }
         Map<String, Object> pod = OwnedObjects.object(ResourceKind.MOVER, owner, name, Map.of("spec", spec));
         OwnedObjects.metadata(OwnedObjects.withLabels(pod, labels)).put("annotations", annotations);
         return pod;
+    }
+
+    /** Users set {@code livenessProbe} if a policy demands probes. These pods have no port and end by themselves, so theirs never run. */
+    private static List<Map<Object, Object>> withProbes(List<?> containers) {
+        Map<String, Object> never = Map.of("tcpSocket", Map.of("port", 1), "initialDelaySeconds", Integer.MAX_VALUE);
+        return containers.stream()
+                .map(container -> {
+                    Map<Object, Object> probed = new TreeMap<>((Map<?, ?>) container);
+                    probed.putAll(Map.of("livenessProbe", never, "readinessProbe", never));
+                    return probed;
+                })
+                .toList();
     }
 
     private static SortedMap<String, Object> spec(ClusterDeclaration owner, boolean fixedIds) {
@@ -119,7 +137,7 @@ public final class MoverPod {
                         Optional.of("NoExecute"),
                         OptionalLong.of(SECONDS_ON_LOST_NODE)));
 
-        return new TreeMap<>(Map.of(
+        SortedMap<String, Object> spec = new TreeMap<>(Map.of(
                 "restartPolicy",
                 "Never",
                 "terminationGracePeriodSeconds",
@@ -133,24 +151,27 @@ public final class MoverPod {
                 security,
                 "nodeSelector",
                 owner.nodeSelector(),
+                // The zones of the servers do not apply, because a store's volume may be in another one.
+                "affinity",
+                PodPlacement.affinityOfReader(Placement.ANYWHERE),
                 "tolerations",
-                Stream.concat(lostNode, owner.tolerations().stream())
-                        .map(PodTemplate::toleration)
-                        .toList(),
-                "imagePullSecrets",
-                owner.podOptions().imagePullSecrets().stream()
-                        .map(name -> Map.of("name", name))
+                Stream.of(lostNode, owner.tolerations().stream(), Stream.of(PodTemplate.ARM64))
+                        .flatMap(some -> some.map(PodTemplate::toleration))
                         .toList()));
+        PodTemplate.addOptions(spec, owner.podOptions());
+        return spec;
     }
 
-    private static Map<String, Object> container(String image, String taskFile, MoverTask task, MoverFiles files) {
-        // It holds one value at a time, and no value is larger than its server.
-        long value = task.servers().stream()
-                .flatMap(servers -> servers.shards().stream())
-                .mapToLong(shard -> shard.primary().memoryLimitBytes())
-                .map(limit -> limit == 0 ? LARGEST_VALUE : Math.min(limit, LARGEST_VALUE))
-                .max()
-                .orElse(0);
+    private static Map<String, Object> container(
+            String image, String taskFile, Map<String, Object> resources, MoverFiles files) {
+        // Without a limit of its own, the mover gets that of a LimitRange, which may be small.
+        boolean small = new KubeObject(resources)
+                .at("limits")
+                .text("memory")
+                .flatMap(Quantity::parseBytes)
+                .filter(bytes -> bytes >= SMALL_BELOW_BYTES)
+                .isEmpty();
+        String arguments = small ? "small-mover.args" : "mover.args";
         return Map.of(
                 "name",
                 CONTAINER,
@@ -159,11 +180,9 @@ public final class MoverPod {
                 "imagePullPolicy",
                 "IfNotPresent",
                 "command",
-                List.of("/opt/java/bin/java", "@/opt/valkey-operator/mover.args", taskFile),
+                List.of("/opt/java/bin/java", "@/opt/valkey-operator/" + arguments, taskFile),
                 "resources",
-                Map.of(
-                        "requests", Map.of("cpu", "100m", "memory", "128Mi"),
-                        "limits", Map.of("cpu", "2", "memory", ((BASE_BYTES + 2 * value) >> 20) + "Mi")),
+                resources,
                 "terminationMessagePolicy",
                 "FallbackToLogsOnError",
                 "securityContext",

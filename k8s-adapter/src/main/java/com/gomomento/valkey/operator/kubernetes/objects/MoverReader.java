@@ -98,6 +98,12 @@ public final class MoverReader {
         KubeObject container = PodReader.container(status, "containerStatuses", MoverPod.CONTAINER)
                 .at("state");
         KubeObject ended = container.at("terminated");
+        if (ended.text("reason").equals(Optional.of("OOMKilled"))) {
+            return result(ended)
+                    .orElseGet(() -> MoverReport.of(
+                            MoverReport.Stage.FAILED,
+                            "the mover ended without a result (OOMKilled); raise spec.mover.resources.memory"));
+        }
         if (!ended.isEmpty() || status.text("phase").equals(Optional.of("Failed"))) {
             return result(ended)
                     .orElseGet(() -> MoverReport.of(

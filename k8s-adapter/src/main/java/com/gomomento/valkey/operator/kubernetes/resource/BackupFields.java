@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.model.Check;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code spec.backup} and {@code spec.bootstrap}. */
+/** Reads {@code spec.backup}, {@code spec.bootstrap} and {@code spec.mover}. */
 final class BackupFields {
     private static final int DEFAULT_PAUSE_SECONDS = 3600;
 
@@ -113,6 +114,11 @@ final class BackupFields {
                                 secret(s3, "caSecretRef"))
                         : new Store.Volume(claim.get()),
                 parent.text("serviceAccountName"));
+    }
+
+    static MoverResources moverResources(Fields spec) {
+        Fields resources = spec.object("mover").object("resources");
+        return new MoverResources(resources.scalar("cpu"), resources.scalar("memory"));
     }
 
     static Optional<Bootstrap> bootstrap(Fields spec) {

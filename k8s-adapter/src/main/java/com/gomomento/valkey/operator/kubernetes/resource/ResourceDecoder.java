@@ -159,6 +159,7 @@ public final class ResourceDecoder {
                         .withStorage(StorageFields.of(spec))
                         .withConventions(PodFields.conventions(spec))
                         .withBackup(BackupFields.backup(spec))
+                        .withMoverResources(BackupFields.moverResources(spec))
                         .withBootstrap(BackupFields.bootstrap(spec)));
     }
 

@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.BackupNotes;
 import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
 import java.time.Duration;
@@ -175,19 +176,12 @@ public final class BackupWriter implements BackupPort {
                 return login;
             }
         }
-        OwnedWriter.Creation creation = ServiceAccounts.orEarlier(
+        return ServerlessPods.create(
                 writer,
                 owner,
-                cluster -> PodCreation.withAllowedIds(fixedIds -> writer.create(
-                        ResourceKind.MOVER,
-                        cluster,
-                        Names.mover(cluster.key(), user),
-                        MoverPod.pod(cluster, task, known, fixedIds))));
-        return switch (creation) {
-            case OwnedWriter.Creation.Made _ -> new ActionResult.Applied();
-            case OwnedWriter.Creation.Existed _ -> new ActionResult.AlreadyDone();
-            case OwnedWriter.Creation.Failed(ActionResult result) -> result;
-        };
+                Names.mover(owner.key(), user),
+                PodSizes.ofMover(task, owner.details().moverResources()),
+                (cluster, resources, fixedIds) -> MoverPod.pod(cluster, task, known, resources, fixedIds));
     }
 
     private static ObjectName name(ClusterKey cluster, Backup backup) {

@@ -21,10 +21,10 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Claims;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumePods;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
-import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,6 @@ import java.util.function.Predicate;
  * seen.
  */
 public final class VolumeWriter {
-
-    /** How the API server words the refusals of a ResourceQuota and of a LimitRange. */
-    private static final List<String> ABOUT_RESOURCES = List.of(" quota", " per Container", " per Pod");
 
     private final ApiServer api;
     private final Mirror mirror;
@@ -192,29 +189,12 @@ public final class VolumeWriter {
     }
 
     private ActionResult read(ClusterDeclaration owner, VolumeAction.Read read, String known) {
-        ObjectName name = Names.volumeReader(owner.key(), read.volume().name());
-        List<ActionResult> refusals = new ArrayList<>();
-        for (Map<String, Object> resources : VolumePods.READER_RESOURCES) {
-            Creation creation = ServiceAccounts.orEarlier(
-                    writer,
-                    owner,
-                    cluster -> PodCreation.withAllowedIds(fixedIds -> writer.create(
-                            ResourceKind.MOVER,
-                            cluster,
-                            name,
-                            VolumePods.reader(cluster, read, known, resources, fixedIds))));
-            ActionResult result = switch (creation) {
-                case Creation.Made _ -> new ActionResult.Applied();
-                case Creation.Existed _ -> new ActionResult.AlreadyDone();
-                case Creation.Failed(ActionResult failure) -> failure;
-            };
-            if (!(result instanceof ActionResult.Rejected(String words)
-                    && ABOUT_RESOURCES.stream().anyMatch(words::contains))) {
-                return result;
-            }
-            refusals.add(result);
-        }
-        return refusals.getFirst();
+        return ServerlessPods.create(
+                writer,
+                owner,
+                Names.volumeReader(owner.key(), read.volume().name()),
+                PodSizes.ofReader(read.serverSize()),
+                (cluster, resources, fixedIds) -> VolumePods.reader(cluster, read, known, resources, fixedIds));
     }
 
     private static ObjectName name(ClusterDeclaration owner, String claim) {

@@ -21,8 +21,11 @@ final class S3Upload implements Store.Upload {
     private static final int SMALLEST_PART = 8 * Limits.MIB;
     private static final int LARGEST_PART = 256 * Limits.MIB;
 
-    /** For the parts on their way. One part is always allowed. */
+    /** For the parts on their way. One part is always allowed, unless the heap is small. */
     private static final int MEMORY = 32 * Limits.MIB;
+
+    /** A mover with the size of a small server has room for only one part, so it sends each before it fills the next. */
+    private static final boolean SMALL_HEAP = Runtime.getRuntime().maxMemory() < 88 * Limits.MIB;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Sending(byte[] buffer, Future<CompletedPart> answer) {}
@@ -76,7 +79,7 @@ final class S3Upload implements Store.Upload {
         }
         int size = partSize(parts + 1, expectedBytes);
         buffer = new byte[0];
-        while (sending.size() > Math.max(1, MEMORY / size)) {
+        while (sending.size() > (SMALL_HEAP ? 0 : Math.max(1, MEMORY / size))) {
             buffer = awaitOldest();
         }
         if (buffer.length != size) {

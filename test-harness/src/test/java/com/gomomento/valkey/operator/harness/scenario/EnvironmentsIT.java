@@ -20,7 +20,7 @@ class EnvironmentsIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** Like OpenShift, it gives pods their ids and refuses others. Like many companies, it wants a label. */
-    private static final String RULES = """
+    static final String RULES = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: NAME}
@@ -48,6 +48,8 @@ class EnvironmentsIT {
                 - {expression: object.spec.securityContext.runAsUser == 1000680000, message: runAsUser must be in the range}
                 - {expression: "'team' in object.metadata.labels", message: every pod needs the label team}
                 - {expression: "has(object.spec.containers[0].livenessProbe)"}
+                - {expression: "has(object.spec.containers[0].readinessProbe)"}
+                - {expression: "has(object.spec.priorityClassName)"}
             ---
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicyBinding

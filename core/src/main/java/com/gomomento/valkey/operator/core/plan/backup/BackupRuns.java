@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Leads the ValkeyBackups of a cluster through their states, one at a time. The status is always written first. A mover runs only for
- * what a status says, and is deleted as soon as no status asks for it.
+ * what a status says, and is deleted as soon as no status asks for it. A backup is Running only while its mover runs.
  */
 public final class BackupRuns {
     private static final int ATTEMPTS = 3;
@@ -87,14 +87,15 @@ public final class BackupRuns {
                     .ifPresentOrElse(
                             backup -> follow(backup, mover.get()),
                             () -> Movers.stop(mover.get(), situation.now()).ifPresent(actions::add));
-        } else if (current.isEmpty() || !start(current.get())) {
+        } else if ((current.isEmpty() || !start(current.get())) && !QuotaRoom.isNeeded(situation)) {
             view.backups().stream()
                     .filter(backup -> !backup.isUnfinished() && token(backup).isPresent() && isDue(backup))
                     .findFirst()
                     .map(backup -> new MoverTask(
                             token(backup).orElseThrow(),
                             new MoverTask.Delete(Expiry.store(backup, situation.declaration()), backup),
-                            Optional.empty()))
+                            Optional.empty(),
+                            Optional.of(situation.spec().server().resources())))
                     .ifPresent(task -> actions.add(new BackupAction.Start(task)));
         }
     }
@@ -103,7 +104,7 @@ public final class BackupRuns {
     private static Optional<String> token(Backup backup) {
         BackupStatus status = backup.status();
         return status.origin()
-                .filter(_ -> status.state() == BackupStatus.State.RUNNING || status.leftovers())
+                .filter(_ -> backup.isUnfinished() || status.leftovers())
                 .map(_ -> (backup.isUnfinished() ? "take-" : "delete-") + backup.uid() + "-" + status.failures());
     }
 
@@ -118,7 +119,7 @@ public final class BackupRuns {
         }
         Optional<String> obstacle = BackupStart.obstacle(backup, situation, busy);
         if (obstacle.isPresent()) {
-            write(backup, backup.status().saying("the backup starts once " + obstacle.get()));
+            write(backup, pending(backup.status(), "the backup starts once " + obstacle.get()));
             return false;
         }
         String message = BackupWords.refusal(BackupAction.Start.key(MoverUser.BACKUP), situation.ledger())
@@ -131,14 +132,14 @@ public final class BackupRuns {
             write(
                     backup,
                     new BackupStatus(
-                            BackupStatus.State.RUNNING,
+                            BackupStatus.State.PENDING,
                             message,
                             Optional.of(origin),
                             Optional.empty(),
                             0,
                             Optional.empty(),
                             false));
-        } else if (!write(backup, backup.status().saying(message))) {
+        } else if (!write(backup, pending(backup.status(), message))) {
             MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.declaration()), backup);
             actions.add(new BackupAction.Start(Layout.of(SlotSet.ALL, situation)
                     .orElseThrow()
@@ -159,7 +160,7 @@ public final class BackupRuns {
                     backup,
                     backup.status()
                             .in(BackupStatus.State.FAILED, backup.status().message(), false));
-        } else if (report.isFinal() || keepsBackupWaiting(mover)) {
+        } else if (report.isFinal() || keepsBackupWaiting(mover) || QuotaRoom.isNeeded(situation)) {
             // The message of a failed backup keeps its cause.
             String message = backup.status().state() == BackupStatus.State.FAILED
                     ? backup.status().message()
@@ -194,12 +195,17 @@ public final class BackupRuns {
         }
         Optional<String> failure = report.isFinal() ? Optional.of(report.message()) : inTheWay(mover);
         if (failure.isEmpty()) {
-            return status.saying(BackupWords.progress(report));
+            boolean runs = report.stage() != MoverReport.Stage.STARTING;
+            return unfinished(status, runs ? BackupStatus.State.RUNNING : BackupStatus.State.PENDING)
+                    .saying(BackupWords.progress(report));
         }
         boolean leftovers = status.leftovers() || !report.clean();
         return report.stage() == MoverReport.Stage.REFUSED || status.failures() + 1 >= ATTEMPTS
                 ? status.in(BackupStatus.State.FAILED, failure.get(), leftovers)
-                : failedOnce(status, "the backup has failed, and is tried again: " + failure.get(), leftovers);
+                : failedOnce(
+                        unfinished(status, BackupStatus.State.PENDING),
+                        "the backup has failed, and is tried again: " + failure.get(),
+                        leftovers);
     }
 
     /** Returns why a mover has to give way to a repair. */
@@ -208,7 +214,25 @@ public final class BackupRuns {
                 .flatMap(name -> Stream.ofNullable(situation.members().get(name)))
                 .filter(source -> BackupStart.isNeededForSync(source, situation))
                 .findFirst()
-                .map(source -> "it gave way to a full sync from pod " + source.name());
+                .map(source -> "it gave way to a full sync from pod " + source.name())
+                .or(() -> Optional.of("it gave way to another pod of the cluster, which a ResourceQuota had refused")
+                        .filter(_ -> QuotaRoom.isNeeded(situation)));
+    }
+
+    private static BackupStatus pending(BackupStatus status, String message) {
+        return unfinished(status, BackupStatus.State.PENDING).saying(message);
+    }
+
+    /** Changes the state, and keeps the count of failures. */
+    private static BackupStatus unfinished(BackupStatus status, BackupStatus.State state) {
+        return new BackupStatus(
+                state,
+                status.message(),
+                status.origin(),
+                status.content(),
+                status.failures(),
+                status.retryAt(),
+                status.leftovers());
     }
 
     private BackupStatus failedOnce(BackupStatus status, String message, boolean leftovers) {

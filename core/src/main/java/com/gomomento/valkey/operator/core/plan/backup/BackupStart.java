@@ -28,7 +28,7 @@ final class BackupStart {
         if (layout.isEmpty() || !situation.hasBeenActive()) {
             return Optional.of("all slots are served, and none are being migrated");
         }
-        if (busy) {
+        if (busy || QuotaRoom.isNeeded(situation)) {
             return Optional.of("the change of the cluster is over");
         }
         return layout.get().sources().stream()

@@ -139,7 +139,14 @@ final class FillAttempts {
                                 .map(answer -> answer.memory().maxBytes() + " " + lasting(answer.directives()))
                                 .toList()
                                 .toString(),
-                        situation.declaration().requests().getOrDefault(Fill.RETRY, ""))
+                        situation.declaration().requests().getOrDefault(Fill.RETRY, "")
+                                // A value may have been too large for the mover.
+                                + situation
+                                        .declaration()
+                                        .details()
+                                        .moverResources()
+                                        .memory()
+                                        .orElse(""))
                 .hex();
     }
 

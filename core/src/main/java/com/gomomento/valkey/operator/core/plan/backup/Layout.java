@@ -62,7 +62,10 @@ record Layout(List<Shard> shards) {
         SecretText operator =
                 situation.cluster().kubernetes().credentials().orElseThrow().operator();
         return new MoverTask(
-                token, job, Optional.of(new MoverTask.Servers(parts, job.user().password(operator, attempt))));
+                token,
+                job,
+                Optional.of(new MoverTask.Servers(parts, job.user().password(operator, attempt))),
+                Optional.of(situation.spec().server().resources()));
     }
 
     private static MoverTask.Node node(Member member) {

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Snapshots;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ import java.util.Optional;
  * <p>Action: create its successor beside it, one at a time, replicas first. Other rules do the rest.
  *
  * <p>Evidence: the shard is in order, apart from what a replacement mends. Nothing else is being replaced, no slots move, the
- * cluster has a quorum, and the data fits.
+ * cluster has a quorum, the data fits, and no backup waits.
  *
  * <p>Guard: the name derives from the old member, so deciding twice creates one.
  *
@@ -131,8 +132,9 @@ public final class RollRule implements Rule {
             if (next.isEmpty()) {
                 continue;
             }
-            Optional<String> obstacle =
-                    DiskRoom.obstacleToCopy(shard, situation).or(() -> ViewAgreement.obstacle(shard, next, situation));
+            Optional<String> obstacle = DiskRoom.obstacleToCopy(shard, situation)
+                    .or(() -> ViewAgreement.obstacle(shard, next, situation))
+                    .or(() -> Snapshots.awaited(situation).filter(_ -> canWait(shard, situation)));
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
                     return Optional.of("the back-off after the last crash in shard "
@@ -144,6 +146,12 @@ public final class RollRule implements Rule {
             first = first.or(() -> obstacle);
         }
         return first;
+    }
+
+    /** False if a pod of the shard is drained, or lacks the data. The replacement may be what mends that. */
+    private static boolean canWait(Shard shard, Situation situation) {
+        return drain(shard.standing(), situation).isEmpty()
+                && shard.standing().stream().allMatch(member -> member.ownsSlots() || member.inSync());
     }
 
     private static Optional<Member> next(Shard shard, Situation situation) {

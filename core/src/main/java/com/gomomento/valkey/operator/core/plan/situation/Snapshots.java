@@ -1,10 +1,13 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +15,35 @@ import java.util.stream.Collectors;
 
 /** Which members a backup reads. Each forks for its snapshot, and so needs memory like the source of a full sync. */
 public final class Snapshots {
+    /** Nobody has planned a change around a backup of the schedule, and nobody may be there to delete it. */
+    private static final Duration WAIT_FOR_SCHEDULED = Duration.ofMinutes(15);
+
     private Snapshots() {}
+
+    /**
+     * Returns the backup that a rolling update waits for, as a clause. It may have been asked for as the way back from that very update.
+     * A backup without a store, or behind a restore, holds nothing up, because the update may be what the restore needs.
+     */
+    public static Optional<String> awaited(Situation situation) {
+        if (situation.declaration().details().backup().isEmpty()
+                || Filling.of(situation).isPresent()) {
+            return Optional.empty();
+        }
+        return situation.cluster().kubernetes().backups().backups().stream()
+                .filter(backup -> backup.isUnfinished() && (!backup.scheduled() || isPunctual(backup, situation)))
+                .findFirst()
+                .map(backup -> "ValkeyBackup " + backup.name() + " is over" + whyItWaits(backup));
+    }
+
+    private static boolean isPunctual(Backup backup, Situation situation) {
+        return backup.status().failures() == 0
+                && backup.createdAt().plus(WAIT_FOR_SCHEDULED).isAfter(situation.now());
+    }
+
+    private static String whyItWaits(Backup backup) {
+        String message = backup.status().message();
+        return message.isEmpty() ? "" : " (" + message + "); to go on without that backup, delete it";
+    }
 
     /** Returns the mover that takes snapshots just now. */
     public static Optional<Mover> running(Situation situation) {
@@ -36,7 +67,9 @@ public final class Snapshots {
         }
         boolean asked = situation.declaration().details().backup().isPresent()
                 && Filling.of(situation).isEmpty()
-                && situation.cluster().kubernetes().backups().current().isPresent();
+                && situation.cluster().kubernetes().backups().current().isPresent()
+                // What the servers borrow for their snapshots may be the very room in a quota that the mover lacks.
+                && !situation.ledger().refusals().containsKey(BackupAction.Start.key(MoverUser.BACKUP));
         return asked
                 ? situation.shards().values().stream()
                         .flatMap(shard -> source(shard).stream())

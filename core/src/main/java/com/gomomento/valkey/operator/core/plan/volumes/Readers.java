@@ -63,7 +63,9 @@ final class Readers {
             Volume volume = candidate.volume();
             if (!unneeded.containsKey(volume.name()) && isFree(volume, situation)) {
                 draft.act(new VolumeAction.Read(
-                        volume, StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation)));
+                        volume,
+                        StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation),
+                        Optional.of(situation.spec().server().resources())));
             } else if (current(volume, situation)
                     .filter(reader -> !isToBeRepeated(reader, candidate, situation))
                     .isPresent()) {

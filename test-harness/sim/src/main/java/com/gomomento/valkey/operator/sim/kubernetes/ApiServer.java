@@ -162,7 +162,7 @@ public final class ApiServer {
      *     garbage-collected
      */
     public Reply create(ObjectKey key, Optional<String> owner, Content content) {
-        if (key.kind() == Kind.POD && countedPods() >= podQuota) {
+        if ((key.kind() == Kind.POD || key.kind() == Kind.MOVER) && countedPods() >= podQuota) {
             return new Reply.Forbidden("exceeded quota: pods, limited: pods=" + podQuota);
         }
         if (key.kind() == Kind.CLAIM && claims.exhaustQuota()) {
@@ -352,9 +352,14 @@ public final class ApiServer {
 
     /** A quota counts pods until their processes have ended. */
     private long countedPods() {
-        return list(Kind.POD).stream()
-                .filter(pod -> !pod.pod().state().finished())
+        long movers = list(Kind.MOVER).stream()
+                .filter(pod -> pod.content() instanceof Content.MoverPod mover
+                        && !mover.report().isFinal())
                 .count();
+        return movers
+                + list(Kind.POD).stream()
+                        .filter(pod -> !pod.pod().state().finished())
+                        .count();
     }
 
     private Reply removeNow(Stored there) {

@@ -1,0 +1,37 @@
+package com.gomomento.valkey.operator.core.plan.backup;
+
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+
+/** Says whether the mover of a backup has to leave its place in a ResourceQuota to another pod of the cluster. */
+final class QuotaRoom {
+
+    /** These tries take longer than a mover needs to end. A pod that is refused more often does not fit without the mover either. */
+    private static final int MOST_TRIES = 7;
+
+    /** The ledger keeps a refusal for a while after its action is no longer needed. */
+    private static final Duration RETRIED_WITHIN = Duration.ofSeconds(5);
+
+    private QuotaRoom() {}
+
+    /** True if a quota has lately begun to refuse a server, the reader of a volume, or the mover of a restore. */
+    static boolean isNeeded(Situation situation) {
+        return situation.ledger().refusals().entrySet().stream()
+                .anyMatch(entry -> isOfAnotherPod(entry.getKey()) && isRecent(entry.getValue(), situation));
+    }
+
+    private static boolean isOfAnotherPod(String key) {
+        return key.startsWith("create member ")
+                || key.startsWith("create pod ")
+                || key.equals(BackupAction.Start.key(MoverUser.RESTORE));
+    }
+
+    private static boolean isRecent(Ledger.Refusal refusal, Situation situation) {
+        return refusal.reason().contains("exceeded quota")
+                && refusal.times() <= MOST_TRIES
+                && refusal.retryAt().plus(RETRIED_WITHIN).isAfter(situation.now());
+    }
+}

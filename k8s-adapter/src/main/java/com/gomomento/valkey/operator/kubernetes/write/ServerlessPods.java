@@ -1,0 +1,39 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates a pod without a server, which is a mover or the reader of a volume, in a form that its namespace accepts. */
+final class ServerlessPods {
+
+    private ServerlessPods() {}
+
+    /** Builds the pod. */
+    interface Template {
+        Map<String, Object> pod(ClusterDeclaration owner, Map<String, Object> resources, boolean fixedIds);
+    }
+
+    /** Tries one size after the other. An answer that is no refusal ends the tries, because the pod may exist. */
+    static ActionResult create(
+            OwnedWriter writer, ClusterDeclaration owner, ObjectName name, PodSizes sizes, Template template) {
+        Creation creation = ServiceAccounts.orEarlier(
+                writer,
+                owner,
+                cluster -> PodCreation.withAllowedIds(fixedIds -> writer.create(
+                        ResourceKind.MOVER, cluster, name, template.pod(cluster, sizes.resources(), fixedIds))));
+        ActionResult result = switch (creation) {
+            case Creation.Made _ -> new ActionResult.Applied();
+            case Creation.Existed _ -> new ActionResult.AlreadyDone();
+            case Creation.Failed(ActionResult failure) -> failure;
+        };
+        Optional<PodSizes> others =
+                result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();
+        return others.map(next -> create(writer, owner, name, next, template)).orElse(result);
+    }
+}

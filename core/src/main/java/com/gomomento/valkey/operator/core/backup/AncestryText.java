@@ -1,24 +1,25 @@
 package com.gomomento.valkey.operator.core.backup;
 
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import com.gomomento.valkey.operator.core.model.Check;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The stored form of an {@link Ancestry}. Semicolons separate entries, and commas separate an entry's kind and its URL-encoded fields.
+ * The stored form of an {@link Ancestry}. Semicolons separate entries, and commas separate an entry's kind and its escaped fields.
  * Unknown kinds and further fields are ignored, so a later release can add some.
  */
 final class AncestryText {
 
     /** Each volume of a cluster carries the text. A source with some hundred plain files is left out. */
     private static final int LONGEST_SOURCE = 12_000;
+
+    private static final int DIGITS = 4;
 
     private AncestryText() {}
 
@@ -55,9 +56,31 @@ final class AncestryText {
     }
 
     private static String entry(String kind, String... fields) {
-        return Stream.of(fields)
-                .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
-                .collect(Collectors.joining(",", kind + ",", ""));
+        return Stream.of(fields).map(AncestryText::escaped).collect(Collectors.joining(",", kind + ",", ""));
+    }
+
+    /** Writes separators, spaces and all characters beyond ASCII as a percent sign and four hex digits. */
+    private static String escaped(String field) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < field.length(); i++) {
+            char letter = field.charAt(i);
+            if (letter > ' ' && letter <= '~' && "%;,=".indexOf(letter) < 0) {
+                text.append(letter);
+            } else {
+                text.append('%').append(HexFormat.of().toHexDigits(letter));
+            }
+        }
+        return text.toString();
+    }
+
+    private static String plain(String escaped) {
+        String[] parts = escaped.split("%", -1);
+        StringBuilder text = new StringBuilder(parts[0]);
+        for (int i = 1; i < parts.length; i++) {
+            Check.that(parts[i].length() >= DIGITS, "a percent sign lacks its digits");
+            text.append((char) HexFormat.fromHexDigits(parts[i], 0, DIGITS)).append(parts[i].substring(DIGITS));
+        }
+        return text.toString();
     }
 
     private static String text(Optional<?> value) {
@@ -120,8 +143,7 @@ final class AncestryText {
 
         Optional<String> text(int index) {
             return index < fields.size()
-                    ? Optional.of(URLDecoder.decode(fields.get(index), StandardCharsets.UTF_8))
-                            .filter(text -> !text.isBlank())
+                    ? Optional.of(plain(fields.get(index))).filter(text -> !text.isBlank())
                     : Optional.empty();
         }
 

@@ -8,10 +8,12 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -154,13 +156,20 @@ public sealed interface KubernetesAction extends Action {
                     details.withVolume(Optional.of(volume)));
         }
 
-        /** Returns the arguments of the new server that follow from the spec. */
+        /** Returns a copy whose server goes on when a command on its old volume fails. */
+        public CreateMember withPartialLoad() {
+            return new CreateMember(
+                    name, shard, ordinal, replaces, spec, template, aclFile, avoids, details.withPartialLoad());
+        }
+
+        /** Returns the arguments of the new server that follow from the spec and its volume. */
         public List<String> arguments() {
-            return Stream.concat(
-                            ServerConfig.arguments(spec).stream(),
-                            details.volume().stream()
-                                    .flatMap(volume -> VolumeDirectives.arguments(volume.fsync()).stream()))
-                    .toList();
+            List<String> arguments = new ArrayList<>(ServerConfig.arguments(spec));
+            details.volume().ifPresent(volume -> arguments.addAll(VolumeDirectives.arguments(volume.fsync())));
+            if (details.volume().orElse(null) instanceof MemberVolume.Old) {
+                arguments.addAll(LoadDirectives.arguments(details.partialLoad()));
+            }
+            return List.copyOf(arguments);
         }
 
         /** Returns the labels of the new pod. */

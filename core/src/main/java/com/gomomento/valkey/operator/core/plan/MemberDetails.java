@@ -1,18 +1,22 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
+import java.util.Objects;
 import java.util.Optional;
 
 /** What else a new member is made with. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class MemberDetails {
 
     /** Nothing further. */
-    public static final MemberDetails NONE = new MemberDetails(Optional.empty());
+    public static final MemberDetails NONE = new MemberDetails(Optional.empty(), false);
 
     private final Optional<MemberVolume> volume;
 
-    private MemberDetails(Optional<MemberVolume> volume) {
+    private final boolean partialLoad;
+
+    private MemberDetails(Optional<MemberVolume> volume, boolean partialLoad) {
         this.volume = volume;
+        this.partialLoad = partialLoad;
     }
 
     /** Returns its volume; empty if its files are lost with its pod. */
@@ -22,21 +26,31 @@ public final class MemberDetails {
 
     /** Returns a copy with another {@link #volume}. */
     public MemberDetails withVolume(Optional<MemberVolume> other) {
-        return new MemberDetails(other);
+        return new MemberDetails(other, partialLoad);
+    }
+
+    /** True if its server may skip the commands of an old volume that fail, because the user has accepted that. */
+    boolean partialLoad() {
+        return partialLoad;
+    }
+
+    /** Returns a copy whose server may skip the commands of an old volume that fail. */
+    MemberDetails withPartialLoad() {
+        return new MemberDetails(volume, true);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MemberDetails that && volume.equals(that.volume);
+        return other instanceof MemberDetails that && volume.equals(that.volume) && partialLoad == that.partialLoad;
     }
 
     @Override
     public int hashCode() {
-        return volume.hashCode();
+        return Objects.hash(volume, partialLoad);
     }
 
     @Override
     public String toString() {
-        return "MemberDetails[volume=" + volume + "]";
+        return "MemberDetails[volume=" + volume + (partialLoad ? ", partialLoad" : "") + "]";
     }
 }

@@ -19,8 +19,10 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -309,6 +311,9 @@ public final class ServerConfig {
         names.add(BUFFER_LIMIT);
         names.add(ON_FAILED_COMMAND);
         pod.details().volume().ifPresent(_ -> names.addAll(VolumeDirectives.AT_RUN_TIME));
+        if (pod.annotations().containsKey(Start.ANNOTATION)) {
+            names.addAll(LoadDirectives.NAMES);
+        }
         return names;
     }
 

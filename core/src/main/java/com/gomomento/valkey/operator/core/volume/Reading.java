@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param tornBytes how many bytes at the end of the append-only file are no whole command, and must be cut off
  * @param freeBytes how much room is left once temporary files are removed
  * @param stamp differs after any change of the files, and after any start on them
+ * @param version of the server that wrote the base of the append-only file; empty text if the base does not say
+ * @param hasTransactions true if transactions or scripts have written to the file since its base
  */
 public record Reading(
         State state,
@@ -23,7 +25,21 @@ public record Reading(
         Instant writtenAt,
         long tornBytes,
         long freeBytes,
-        String stamp) {
+        String stamp,
+        String version,
+        boolean hasTransactions) {
+
+    /** Creates the reading of files that name no version, and have no transactions. */
+    public Reading(
+            State state,
+            String detail,
+            Optional<Nodes> nodes,
+            Instant writtenAt,
+            long tornBytes,
+            long freeBytes,
+            String stamp) {
+        this(state, detail, nodes, writtenAt, tornBytes, freeBytes, stamp, "", false);
+    }
 
     /** How much of its server's data a volume has. A later one is better. */
     public enum State {
@@ -64,6 +80,8 @@ public record Reading(
                 .put("tornBytes", tornBytes)
                 .put("freeBytes", freeBytes)
                 .put("stamp", stamp)
+                .put("version", version)
+                .put("transactions", hasTransactions)
                 .text();
     }
 
@@ -81,6 +99,8 @@ public record Reading(
                         Instant.ofEpochSecond(words.number("writtenAt")),
                         words.number("tornBytes"),
                         words.number("freeBytes"),
-                        words.text("stamp")));
+                        words.text("stamp"),
+                        words.has("version") ? words.text("version") : "",
+                        words.has("transactions") && words.text("transactions").equals("true")));
     }
 }

@@ -60,6 +60,9 @@ public final class PodTemplate {
             Optional.of("NoSchedule"),
             OptionalLong.empty());
 
+    static final Map<String, Object> ACCESS_MOUNT =
+            Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true);
+
     static final Map<String, Object> TLS_MOUNT = Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true);
 
     static final int READABLE_BY_GROUP = 0440;
@@ -181,22 +184,13 @@ public final class PodTemplate {
         // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
         container.put("securityContext", containerSecurity());
-        container.put(
-                "volumeMounts",
-                withTls(
-                        member,
-                        List.of(
-                                Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
-                                Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
-                                Map.of(
-                                        "name",
-                                        "directives",
-                                        "mountPath",
-                                        ServerConfig.DIRECTIVES_DIR,
-                                        "readOnly",
-                                        true),
-                                Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true)),
-                        TLS_MOUNT));
+        List<Map<String, Object>> mounts = new ArrayList<>(List.of(
+                Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
+                Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
+                Map.of("name", "directives", "mountPath", ServerConfig.DIRECTIVES_DIR, "readOnly", true),
+                ACCESS_MOUNT));
+        mounts.addAll(VolumePods.serverMounts(member));
+        container.put("volumeMounts", withTls(member, mounts, TLS_MOUNT));
         return container;
     }
 
@@ -232,6 +226,7 @@ public final class PodTemplate {
                 member.name().value() + "." + member.spec().endpointHost()));
         args.addAll(CopyGuard.ARGUMENTS);
         args.addAll(member.arguments());
+        args.addAll(VolumePods.serverArguments(member));
         return args;
     }
 

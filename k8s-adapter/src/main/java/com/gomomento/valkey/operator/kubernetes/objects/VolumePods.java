@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,11 @@ public final class VolumePods {
     private static final String RESULT_FILE = "/dev/termination-log";
     private static final String START = "start";
     private static final String START_DIR = "/etc/valkey/start";
+    /** The volume with the ACL file that a server has while it loads. It is in memory, as those of Secrets are. */
+    private static final String LOAD = "load";
+
+    private static final String LOAD_DIR = "/etc/valkey/load";
+    private static final String USERS_FOR_LOAD = LOAD_DIR + "/" + Names.USERS_KEY;
     private static final String MEMORY = "128Mi";
 
     /** With less, the start of the program alone would keep a shard down for many seconds. */
@@ -61,6 +67,7 @@ public final class VolumePods {
                     START,
                     "downwardAPI",
                     Map.of("items", List.of(MoverPod.annotationFile(START, Start.ANNOTATION)))));
+            volumes.add(Map.of("name", LOAD, "emptyDir", Map.of("medium", "Memory", "sizeLimit", "2Mi")));
             List<Object> containers = new ArrayList<>((List<?>) spec.getOrDefault("initContainers", List.of()));
             // Before the exporter, so that the scheduler does not add up the two.
             containers.addFirst(preparer(member, image));
@@ -68,6 +75,20 @@ public final class VolumePods {
         });
         spec.put("volumes", volumes);
         spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
+    }
+
+    /** Returns the further arguments of a server. One that starts on an old volume reads the ACL file that the init container has made. */
+    static List<String> serverArguments(CreateMember member) {
+        return loads(member) ? List.of("--aclfile", USERS_FOR_LOAD) : List.of();
+    }
+
+    /** Returns the further mounts that {@link #serverArguments} need. */
+    static List<Map<String, Object>> serverMounts(CreateMember member) {
+        return loads(member) ? List.of(Map.of("name", LOAD, "mountPath", LOAD_DIR, "readOnly", true)) : List.of();
+    }
+
+    private static boolean loads(CreateMember member) {
+        return member.details().volume().orElse(null) instanceof MemberVolume.Old;
     }
 
     /**
@@ -79,11 +100,17 @@ public final class VolumePods {
         return container(
                 PREPARE,
                 image,
-                List.of(START_DIR + "/" + START, member.spec().reach().mode().name()),
+                List.of(
+                        START_DIR + "/" + START,
+                        member.spec().reach().mode().name(),
+                        ServerConfig.ACCESS_DIR + "/" + Names.USERS_KEY,
+                        USERS_FOR_LOAD),
                 PodTemplate.resources(atLeast(LEAST_CPU, server.cpu()), atLeast(MEMORY, server.memory())),
                 List.of(
                         Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR),
-                        Map.of("name", START, "mountPath", START_DIR, "readOnly", true)));
+                        Map.of("name", START, "mountPath", START_DIR, "readOnly", true),
+                        PodTemplate.ACCESS_MOUNT,
+                        Map.of("name", LOAD, "mountPath", LOAD_DIR)));
     }
 
     private static String atLeast(String least, String amount) {

@@ -53,7 +53,10 @@ class VolumePodsTest {
 
         KubeObject prepare = PodReader.container(pod.at("spec"), "initContainers", "prepare");
         assertThat(String.join(" ", prepare.words("command")))
-                .endsWith("volume.args prepare /data /dev/termination-log /etc/valkey/start/start CLUSTER");
+                .endsWith(
+                        "volume.args prepare /data /dev/termination-log /etc/valkey/start/start CLUSTER /etc/valkey/access/users.acl /etc/valkey/load/users.acl");
+        assertThat(PodReader.container(pod.at("spec"), "containers").words("args"))
+                .endsWith("--aclfile", "/etc/valkey/load/users.acl");
         assertThat(prepare.at("resources"))
                 .isEqualTo(PodReader.container(pod.at("spec"), "containers").at("resources"));
         assertThat(pod.metadata().texts("annotations")).containsEntry(Start.ANNOTATION, START.text());

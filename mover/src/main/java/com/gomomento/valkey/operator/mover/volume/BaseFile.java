@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.volume;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Looks at both ends of a base. A server syncs that file before it lists it, so only a fault of the disk can spoil it. */
 final class BaseFile {
@@ -14,6 +15,9 @@ final class BaseFile {
 
     private static final int END = 0xFF;
     private static final int PROPERTY = 0xFA;
+    /** {@link #PROPERTY}, the length of the name, and the name. */
+    private static final String VERSION_PROPERTY = "\u00fa\nvalkey-ver";
+
     private static final int MODULE_PROPERTY = 0xF7;
     private static final int INTEGER = 0xC0;
     private static final int LONGEST_EMPTY = 4096;
@@ -53,6 +57,17 @@ final class BaseFile {
         }
         // Only its module can tell where such a property ends. The file's number and size must do then.
         return at < text.length() && (text.charAt(at) == END || text.charAt(at) == MODULE_PROPERTY);
+    }
+
+    /** Returns the version of the server that wrote a base; empty if the base does not say. It is the first property of a snapshot. */
+    static Optional<String> writtenBy(Part base) throws IOException {
+        String text = new String(base.read(0, LONGEST_EMPTY), StandardCharsets.ISO_8859_1);
+        if (!isSnapshot(text) || !text.startsWith(VERSION_PROPERTY, HEADER)) {
+            return Optional.empty();
+        }
+        int at = HEADER + VERSION_PROPERTY.length();
+        int end = afterString(text, at);
+        return end < text.length() ? Optional.of(text.substring(at + 1, end)) : Optional.empty();
     }
 
     private static boolean isSnapshot(String head) {

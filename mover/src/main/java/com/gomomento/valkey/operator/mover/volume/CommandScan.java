@@ -36,6 +36,7 @@ final class CommandScan {
     private long whole;
 
     private boolean hasData;
+    private boolean hasTransactions;
 
     private CommandScan(RandomAccessFile file, long size) {
         this.file = file;
@@ -47,8 +48,9 @@ final class CommandScan {
      *
      * @param tornBytes how much must be cut off, counted from the end of the last file
      * @param hasData true if a command that changes data stays
+     * @param hasTransactions true if the files have a transaction, as which a script's writes are logged too
      */
-    record Result(long tornBytes, boolean hasData) {}
+    record Result(long tornBytes, boolean hasData, boolean hasTransactions) {}
 
     /**
      * Scans the increments as one log. There are several while a rewrite runs. When that begins, the server syncs the previous file in the
@@ -60,19 +62,21 @@ final class CommandScan {
             later += part.bytes();
         }
         boolean hasData = false;
+        boolean hasTransactions = false;
         for (Part part : increments) {
             later -= part.bytes();
             try (RandomAccessFile file = new RandomAccessFile(part.path().toFile(), "r")) {
                 CommandScan scan = new CommandScan(file, part.bytes());
                 scan.commands();
                 hasData |= scan.hasData;
+                hasTransactions |= scan.hasTransactions;
                 if (scan.whole < part.bytes()) {
                     scan.checkTorn(part.name(), later);
-                    return new Result(part.bytes() - scan.whole + later, hasData);
+                    return new Result(part.bytes() - scan.whole + later, hasData, hasTransactions);
                 }
             }
         }
-        return new Result(0, hasData);
+        return new Result(0, hasData, hasTransactions);
     }
 
     /** Reads up to the end, or up to the first byte that is wrong. */
@@ -91,6 +95,7 @@ final class CommandScan {
                 }
                 inTransaction = name == MULTI || (inTransaction && name != EXEC);
                 written |= name != SELECT;
+                hasTransactions |= name == EXEC;
             }
             if (!inTransaction) {
                 whole = offset();

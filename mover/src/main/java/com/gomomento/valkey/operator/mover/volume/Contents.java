@@ -61,7 +61,19 @@ final class Contents {
             for (Part part : leftovers(manifest)) {
                 free += part.bytes();
             }
-            return new Reading(state, "", known, lastChange(manifest.parts()), scan.tornBytes(), free, stamp());
+            Optional<String> version = manifest.base().isPresent()
+                    ? BaseFile.writtenBy(manifest.base().get())
+                    : Optional.empty();
+            return new Reading(
+                    state,
+                    "",
+                    known,
+                    lastChange(manifest.parts()),
+                    scan.tornBytes(),
+                    free,
+                    stamp(),
+                    version.orElse(""),
+                    scan.hasTransactions());
         } catch (Damage damage) {
             String detail =
                     damage.clause().substring(0, Math.min(damage.clause().length(), LONGEST_DETAIL));

@@ -18,6 +18,7 @@ import java.util.Optional;
  * <pre>
  * read    DATA_DIR RESULT_FILE                    leaves the text of a Reading in RESULT_FILE
  * prepare DATA_DIR RESULT_FILE START_FILE MODE    START_FILE has the text of a Start; MODE is CLUSTER or STANDALONE
+ *         [USERS_FILE LOAD_USERS_FILE]            also writes the ACL file for the load, see {@link UsersForLoad}
  * </pre>
  */
 public final class VolumeMain {
@@ -26,7 +27,7 @@ public final class VolumeMain {
     static final int LONGEST_RESULT = 4096;
 
     private static final String USAGE =
-            "the arguments must be 'read DATA_DIR RESULT_FILE' or 'prepare DATA_DIR RESULT_FILE START_FILE CLUSTER|STANDALONE'";
+            "the arguments must be 'read DATA_DIR RESULT_FILE' or 'prepare DATA_DIR RESULT_FILE START_FILE CLUSTER|STANDALONE [USERS_FILE LOAD_USERS_FILE]'";
 
     private VolumeMain() {}
 
@@ -74,12 +75,15 @@ public final class VolumeMain {
             }
             return text;
         }
-        if (arguments.length == 5 && arguments[0].equals("prepare")) {
+        if ((arguments.length == 5 || arguments.length == 7) && arguments[0].equals("prepare")) {
             ClusterMode mode = mode(arguments[4]);
             Optional<Start> start = Start.parse(Files.readString(Path.of(arguments[3])));
             if (start.isEmpty()) {
                 throw new Refusal("the pod's annotation " + Start.ANNOTATION
                         + " can't be read, so let nothing but the operator set it");
+            }
+            if (arguments.length == 7) {
+                UsersForLoad.write(Path.of(arguments[5]), Path.of(arguments[6]));
             }
             Preparation.run(Path.of(arguments[1]), start.get(), mode);
             return "";

@@ -48,7 +48,15 @@ public final class VolumeTraining {
                 nodes.openSlots(),
                 SlotSet.ALL.minus(nodes.position().slots()));
         Path file = Files.writeString(dir.resolve("start"), start.text());
-        succeed("prepare", dir.toString(), result.toString(), file.toString(), ClusterMode.CLUSTER.name());
+        Path users = Files.writeString(dir.resolve("users.acl"), "user default off\n");
+        succeed(
+                "prepare",
+                dir.toString(),
+                result.toString(),
+                file.toString(),
+                ClusterMode.CLUSTER.name(),
+                users.toString(),
+                dir.resolve("load.acl").toString());
     }
 
     private static void succeed(String... arguments) {

@@ -48,6 +48,16 @@ class ReadTest {
     }
 
     @Test
+    void theVersionOfTheBaseAndTransactionsAreReported() throws IOException {
+        disk.withLog(2, Disk.SET);
+        assertThat(disk.read().version()).isEqualTo("8.1.1");
+        assertThat(disk.read().hasTransactions()).isFalse();
+
+        disk.withLog(2, Disk.command("MULTI") + Disk.SET + Disk.command("EXEC"), Disk.SET);
+        assertThat(disk.read().hasTransactions()).isTrue();
+    }
+
+    @Test
     void aVolumeIsBlankUntilAWholeWriteIsOnIt() throws IOException {
         assertThat(disk.read().state()).isEqualTo(State.BLANK);
         assertThat(disk.with(base(1), EMPTY_BASE).with(increment(1), "").read().state())

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A client of a whole cluster, as an application has one: follows redirections, reconnects, tries again for a while. Not
@@ -191,7 +192,15 @@ public final class ClusterClient implements AutoCloseable {
         IOException last = new IOException("there is no node to ask");
         for (String seed : seeds.get()) {
             try {
-                for (Reply range : connection(seed).call("CLUSTER", "SLOTS").items()) {
+                Reply slots = connection(seed).call("CLUSTER", "SLOTS");
+                if (slots instanceof Reply.Failure(String error) && error.contains("cluster support disabled")) {
+                    if (!connection(seed).call("INFO", "replication").text().contains("role:master")) {
+                        continue;
+                    }
+                    IntStream.range(0, SLOTS).forEach(slot -> addresses.put(slot, seed));
+                    return;
+                }
+                for (Reply range : slots.items()) {
                     List<Reply> parts = range.items();
                     String owner = parts.get(2).items().getFirst().text();
                     int end = Integer.parseInt(parts.get(1).text());

@@ -281,7 +281,12 @@ public final class ValkeyClusterHandle {
 
     /** The canaries, for a cluster that has got them from another one. */
     public Canaries canaries() {
-        return new Canaries(() -> new ClusterClient(this::addresses, door));
+        return new Canaries(this::client);
+    }
+
+    /** A new client. The caller closes it. */
+    public ClusterClient client() {
+        return new ClusterClient(this::addresses, door);
     }
 
     private Resource<GenericKubernetesResource> resource(GenericKubernetesResource object) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +60,16 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
         awaitNoneUnused();
     }
 
+    /** Like {@link #settled}, for a cluster of either mode, and by its own word. */
+    void active() {
+        Patience.untilNone(LIMIT, cluster.name() + " to be Active with all its pods", () -> {
+            List<String> problems = new ArrayList<>(scenario.check(cluster).state());
+            problems.addAll(scenario.check(cluster).count());
+            return problems;
+        });
+        awaitNoneUnused();
+    }
+
     void awaitNoneUnused() {
         Patience.until(
                 LIMIT,
@@ -71,6 +82,13 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     /** Waits until none of these pods is left. */
     void awaitGone(Set<String> pods) {
         Patience.until(LIMIT, pods + " to be gone", () -> Collections.disjoint(cluster.podNames(), pods));
+    }
+
+    /** Deletes the ValkeyCluster, and waits until its pods are gone. */
+    void deleteCluster() {
+        Set<String> pods = cluster.podNames();
+        cluster.delete();
+        awaitGone(pods);
     }
 
     /** Kills all servers at once, and waits until their pods are gone. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
+import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -12,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
@@ -50,7 +52,10 @@ public final class DirectivesRule implements Rule {
         }
         RunningDirectives config = situation.inputs().directives();
         List<Member> standing = situation.members().values().stream()
-                .filter(member -> !member.lost() && !isSettled(member, config) && speaksFor(member, situation))
+                .filter(member -> !member.lost()
+                        && !isLoading(member)
+                        && !isSettled(member, config)
+                        && speaksFor(member, situation))
                 .sorted(REPLICAS_FIRST)
                 .toList();
         standing.stream().filter(config::reached).forEach(member -> note(member, config, draft));
@@ -128,6 +133,15 @@ public final class DirectivesRule implements Rule {
         }
     }
 
+    /** True if a member has started on an old volume, and may still have the directives for that. */
+    private static boolean isLoading(Member member) {
+        return member.live()
+                && !member.ownsSlots()
+                && member.follows().isEmpty()
+                && member.start().isPresent()
+                && member.record().status().lifecycle() == Lifecycle.JOINING;
+    }
+
     /** True if the member runs with the spec's directives, and its pod notes everything about them. */
     private static boolean isSettled(Member member, RunningDirectives config) {
         return config.reached(member)
@@ -145,7 +159,9 @@ public final class DirectivesRule implements Rule {
         Set<String> users = member.pod().map(config::notedNames).orElse(Set.of());
         member.answer()
                 .ifPresent(answer -> answer.directives().forEach((name, value) -> {
-                    boolean own = ServerConfig.isOfCopies(name) || Announcement.DIRECTIVES.contains(name);
+                    boolean own = ServerConfig.isOfCopies(name)
+                            || Announcement.DIRECTIVES.contains(name)
+                            || LoadDirectives.NAMES.contains(name);
                     if (!own || users.contains(name)) {
                         words.put(name, value);
                     }

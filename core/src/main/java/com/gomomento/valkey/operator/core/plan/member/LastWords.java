@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** How a pod ended, in Kubernetes' and the server's own words. */
@@ -22,6 +23,16 @@ public final class LastWords {
     /** The start of a warning, or of any line of a module: process, role and time. A place in the server's source may follow. */
     private static final Pattern CAUSE =
             Pattern.compile("^\\d+:\\w .{1,40}? (?:# (?:Internal error in RDB.*? -> )?|[-*.] (?=<))");
+
+    /** What a server logs for a command of its append-only file that fails: the error and the command. */
+    private static final Pattern FAILED_COMMAND =
+            Pattern.compile("error to its AOF-loading-client: ('.*' after processing the command '[^']*')");
+
+    private static final String LOAD_FAILED = "a command of the append-only file fails: ";
+
+    /** Servers advise a repair of every file that they can't read. The operator starts them only on files that it has found sound. */
+    private static final Pattern REPAIR_ADVICE =
+            Pattern.compile("(: make a backup of your AOF file|\\. You can: 1\\) Make a backup).*");
 
     private static final int MOST_CAUSES = 3;
 
@@ -75,6 +86,11 @@ public final class LastWords {
                 : Optional.of("the image has " + runs + ", its ValkeyImage says " + said + "; correct its version");
     }
 
+    /** True if the words of {@link #of} say that a server ended at a command of its append-only file. */
+    public static boolean blameACommand(String words) {
+        return words.contains(LOAD_FAILED);
+    }
+
     /** True if the kernel killed the server because its container was out of memory. */
     public static boolean outOfMemory(PodView pod) {
         // Only the end of the server's own container has an exit code.
@@ -106,7 +122,13 @@ public final class LastWords {
                 return cut(String.join(" ", lines.subList(i, lines.size())));
             }
         }
-        return GIVES_UP.matcher(lines.getLast()).find() ? withCause(lines) : cut(lines.getLast());
+        Matcher failed = FAILED_COMMAND.matcher(log);
+        if (failed.find() && log.contains("panicked sending an error to its AOF-loading-client")) {
+            return LOAD_FAILED + cut(failed.group(1));
+        }
+        return GIVES_UP.matcher(lines.getLast()).find()
+                ? withCause(lines)
+                : cut(REPAIR_ADVICE.matcher(lines.getLast()).replaceFirst("; a newer Valkey may have written it"));
     }
 
     private static String withCause(List<String> lines) {

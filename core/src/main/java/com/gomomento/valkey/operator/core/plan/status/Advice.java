@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
@@ -47,6 +48,13 @@ public final class Advice {
             sentences.add(
                     "Valkey " + server.version().release() + " is newer than this operator and is untested with it");
         }
+        situation.live().stream()
+                .filter(Member::hasVolume)
+                .flatMap(member -> member.version().stream())
+                .filter(runs -> LoadDirectives.duplicatesKeys(situation.spec(), runs))
+                .findFirst()
+                .ifPresent(runs -> sentences.add("Valkey " + runs
+                        + " can't load a volume that has transactions or scripts; upgrade to 9.0.2 or newer"));
         if ("yes".equals(server.directives().get("appendonly"))) {
             sentences.add("appendonly is yes, but its file is lost with the pod; set spec.storage to keep it");
         }

@@ -154,10 +154,12 @@ public final class RecoveryRule implements Rule {
     private static void create(Outage outage, Start start, Set<NodeName> chosen, Situation situation, Draft draft) {
         Shard shard = situation.shards().getOrDefault(outage.shard(), Shard.empty(outage.shard()));
         StartSpec spec = new StartSpec(outage.best().orElseThrow().volume(), situation);
+        LoadCheck load = new LoadCheck(spec.volume(), situation, draft);
+        boolean isAcceptedJustNow = load.hasFailedAtACommand() && LoadCheck.isAccepted(spec.volume(), situation);
         Optional<String> obstacle = Optional.of("the ConfigMap and the Secrets exist")
                 .filter(_ -> !situation.podsCanStart())
                 .or(() -> Optional.of("the back-off after its last crash is over")
-                        .filter(_ -> NewMembers.mustWait(shard, situation, draft)))
+                        .filter(_ -> !isAcceptedJustNow && NewMembers.mustWait(shard, situation, draft)))
                 .or(() -> Optional.of("no replica tries to reach a dead primary any more")
                         .filter(_ -> NewMembers.addressIsWatched(situation, draft)))
                 .or(() -> Optional.of("the PersistentVolumeClaims say which was the last primary's")
@@ -167,7 +169,7 @@ public final class RecoveryRule implements Rule {
         draft.because(
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),
-                obstacle);
+                obstacle.map(clause -> clause + load.words()));
         if (obstacle.isPresent()) {
             return;
         }

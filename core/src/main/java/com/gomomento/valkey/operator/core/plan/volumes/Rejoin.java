@@ -82,8 +82,11 @@ final class Rejoin {
                                     .orElse(""));
         } else if (isOvertaken(member, answer, outage, situation)) {
             end(member, "another server has had its slots since", draft);
-        } else {
-            Optional<String> obstacle = obstacle(member, outage, situation);
+        } else if (volume.filter(its -> isIncomplete(member, answer, its, words, situation, draft))
+                .isEmpty()) {
+            Optional<String> obstacle = volume.flatMap(
+                            its -> new LoadCheck(its, situation, draft).finish(member, answer, outage))
+                    .or(() -> obstacle(member, outage, situation));
             draft.because(Reason.Kind.UNSERVED, words, obstacle);
             if (obstacle.isEmpty() && !SmallerSide.mustWait(situation, draft)) {
                 draft.act(
@@ -97,6 +100,25 @@ final class Rejoin {
                                         member.name(), answer.id(), Start.PLACEHOLDER, Optional.empty(), true));
             }
         }
+    }
+
+    /** True if a server lacks data of its volume, or would lose some at once. It is then replaced, or held back. */
+    private static boolean isIncomplete(
+            Member member, Reachable answer, Volume volume, String words, Situation situation, Draft draft) {
+        LoadCheck load = new LoadCheck(volume, situation, draft);
+        if (load.hasSkippedUnasked(answer)) {
+            end(member, "it has skipped commands of its append-only file", draft);
+            return true;
+        }
+        Optional<String> lack = load.lackOfMemory(member, answer);
+        StartSpec spec = new StartSpec(volume, situation);
+        if (lack.isPresent() && spec.isOutdated(member)) {
+            end(member, "it has too little memory for its data", draft);
+        } else if (lack.isPresent()) {
+            spec.noteTooSmall(draft);
+            draft.because(Reason.Kind.UNSERVED, words + ", but " + lack.get());
+        }
+        return lack.isPresent();
     }
 
     private static boolean isOvertaken(Member member, Reachable answer, Outage outage, Situation situation) {

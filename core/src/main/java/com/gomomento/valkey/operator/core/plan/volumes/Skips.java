@@ -21,15 +21,22 @@ final class Skips {
 
     private final ClusterKey cluster;
     private final String value;
-    private final SortedSet<String> names = new TreeSet<>();
+    private final SortedSet<String> names;
 
     Skips(ClusterDeclaration declaration) {
         cluster = declaration.key();
         value = declaration.requests().getOrDefault(ANNOTATION, "");
+        names = names(value);
+    }
+
+    /** Returns the volumes that the value of an annotation lists. */
+    static SortedSet<String> names(String value) {
+        SortedSet<String> names = new TreeSet<>();
         for (String name : value.split("[\\s,]+", -1)) {
             // kubectl get -o name puts the kind first.
             names.add(name.substring(name.indexOf('/') + 1));
         }
+        return names;
     }
 
     boolean has(Volume volume) {

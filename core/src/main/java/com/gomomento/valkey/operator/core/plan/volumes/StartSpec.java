@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -36,7 +37,7 @@ record StartSpec(Volume volume, Situation situation) {
     /** Returns the new member on this volume. */
     KubernetesAction.CreateMember member(KubernetesAction.CreateMember usual, Start start) {
         ClusterSpec spec = current();
-        return new KubernetesAction.CreateMember(
+        KubernetesAction.CreateMember member = new KubernetesAction.CreateMember(
                         usual.name(),
                         usual.shard(),
                         usual.ordinal(),
@@ -47,17 +48,27 @@ record StartSpec(Volume volume, Situation situation) {
                         usual.avoids(),
                         usual.details())
                 .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation)));
+        return LoadCheck.isAccepted(volume, situation) ? member.withPartialLoad() : member;
     }
 
     /** Returns the end of a sentence about the start, if it does not use the spec. */
     String words() {
-        return earlier().filter(_ -> hasFailed()).isPresent()
-                ? " with the image, resources and directives of its last server, because a pod with the spec's has failed"
-                : "";
+        return earlier().filter(this::isNeeded).isEmpty()
+                ? ""
+                : " with the image, resources and directives of its last server, because "
+                        + (hasFailed()
+                                ? "a pod with the spec's has failed"
+                                : "the spec's Valkey is too old for its files");
     }
 
-    private ClusterSpec current() {
-        return earlier().filter(_ -> hasFailed()).orElseGet(this::wanted);
+    /** Returns what the next pod is made from. */
+    ClusterSpec current() {
+        return earlier().filter(this::isNeeded).orElseGet(this::wanted);
+    }
+
+    private boolean isNeeded(ClusterSpec earlier) {
+        return hasFailed()
+                || !Guards.canRead(wanted().server().version(), earlier.server().version());
     }
 
     private ClusterSpec wanted() {
@@ -107,13 +118,31 @@ record StartSpec(Volume volume, Situation situation) {
                 || made.stream().anyMatch(member -> member.blocked() && isOlder(member, PATIENCE))
                 || (outage.best().map(Candidate::volume).equals(Optional.of(volume))
                         && StartRoom.refusalOfStart(outage, situation).isPresent())) {
-            draft.volumes()
-                    .note(
-                            volume,
-                            FAILED,
-                            situation.inputs().fingerprint() + " "
-                                    + situation.now().getEpochSecond());
+            fail(draft);
         }
+    }
+
+    /** Notes that the spec's server has too little memory for the volume, if its last server had more. */
+    void noteTooSmall(Draft draft) {
+        if (!hasFailed()
+                && earlier()
+                        .filter(last -> ServerConfig.maxmemory(last) > ServerConfig.maxmemory(wanted()))
+                        .isPresent()) {
+            fail(draft);
+        }
+    }
+
+    private void fail(Draft draft) {
+        draft.volumes()
+                .note(
+                        volume,
+                        FAILED,
+                        situation.inputs().fingerprint() + " " + situation.now().getEpochSecond());
+    }
+
+    /** True if the next pod would differ from this member's. */
+    boolean isOutdated(Member starting) {
+        return !isMadeFrom(starting.pod().orElseThrow(), current());
     }
 
     /** True if a pod can't start, and another one might. */

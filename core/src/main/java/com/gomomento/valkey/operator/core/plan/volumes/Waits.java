@@ -20,7 +20,8 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
         // Without a volume to start from, the shard is left to the rules for lost shards.
         boolean anyVolume =
                 outage.best().isPresent() || outage.candidates().stream().anyMatch(Candidate::isOutOfReach);
-        return anyVolume && (forPodsToGo() || forAnAnswer() || forAVolume(promotions) || forRoom());
+        return anyVolume
+                && (forPodsToGo() || forAnAnswer() || forAVolume(promotions) || forRoom() || forAnotherValkey());
     }
 
     private boolean forPodsToGo() {
@@ -84,6 +85,14 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
                 .filter(best -> Readers.isFull(best.reading().orElseThrow()))
                 .map(best -> down() + ", and no server can start on volume "
                         + best.volume().name() + " because it is full; raise spec.storage.size"));
+    }
+
+    private boolean forAnotherValkey() {
+        Optional<String> refusal = outage.best()
+                .flatMap(best -> new LoadCheck(best.volume(), situation, draft)
+                        .refusal(best.reading().orElseThrow()));
+        refusal.ifPresent(sentence -> draft.because(Reason.Kind.INPUT, sentence));
+        return refusal.isPresent();
     }
 
     private String down() {

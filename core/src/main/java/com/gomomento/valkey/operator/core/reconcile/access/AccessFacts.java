@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
@@ -71,6 +72,13 @@ record AccessFacts(
     boolean isAdopted(NodeName member) {
         return Optional.ofNullable(view().pods().get(member))
                 .filter(pod -> pod.annotations().containsKey(Markers.ADOPTED))
+                .isPresent();
+    }
+
+    /** True if a member's pod was started on an old volume. */
+    boolean hasStartedFromVolume(NodeName member) {
+        return Optional.ofNullable(view().pods().get(member))
+                .filter(pod -> pod.annotations().containsKey(Start.ANNOTATION))
                 .isPresent();
     }
 

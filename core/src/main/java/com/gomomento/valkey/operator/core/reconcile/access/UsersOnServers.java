@@ -150,6 +150,17 @@ final class UsersOnServers {
     private void load(SortedMap<NodeName, ServerUsers> listed, Fingerprint file) {
         SortedMap<NodeName, ServerUsers> before = new TreeMap<>(listed);
         before.values().removeIf(ServerUsers::changeable);
+        for (NodeName name : List.copyOf(before.keySet())) {
+            if (facts.hasStartedFromVolume(name)) {
+                // Its file is a copy from its start, which may have users that were revoked since.
+                before.remove(name);
+                note(
+                        name,
+                        file,
+                        Optional.of(
+                                "it can't load the ACL file, because it has started from a volume; delete the pod"));
+            }
+        }
         if (before.isEmpty() || !ChangeGate.isOpen(facts.declaration())) {
             return;
         }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -45,7 +46,12 @@ public final class VolumeGoal {
                                 : Optional.of("is left over"))
                         .map(words -> claim.key() + " " + words).stream())
                 .findFirst()
-                .or(() -> storage.flatMap(wanted -> fsync(truth, cluster, wanted)));
+                .or(() -> storage.flatMap(wanted -> fsync(truth, cluster, wanted)))
+                .or(() -> truth.roster().existing(cluster.uid()).stream()
+                        .filter(process ->
+                                "panic".equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND)))
+                        .findFirst()
+                        .map(process -> process + " still has the directives with which it loaded its volume"));
     }
 
     private static Optional<String> gap(Stored claim, Storage storage, Stored cluster) {

@@ -36,6 +36,8 @@ final class Configuration {
             Map.entry(POLICY, Pattern.compile("noeviction|(allkeys|volatile)-[a-z]+")),
             Map.entry("client-output-buffer-limit", Pattern.compile("(\\w+ \\d+ \\d+ \\d+ ?)+")),
             Map.entry(ServerConfig.ON_FAILED_COMMAND, Pattern.compile("ignore|panic|panic-on-replicas")),
+            Map.entry("crash-log-enabled", Pattern.compile("yes|no")),
+            Map.entry("use-exit-on-panic", Pattern.compile("yes|no")),
             Map.entry("rdbcompression", Pattern.compile("yes|no")),
             Map.entry(COPY_DELAY, Pattern.compile("\\d{1,9}")),
             Map.entry(HOSTNAME, Pattern.compile("[-.a-z0-9]+")),

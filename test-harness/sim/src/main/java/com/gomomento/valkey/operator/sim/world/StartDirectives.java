@@ -13,11 +13,11 @@ import java.util.TreeMap;
 final class StartDirectives {
     private StartDirectives() {}
 
-    /** Returns the directives of {@code valkey.conf}, of the pod's arguments and of its annotation. */
+    /** Returns the directives of {@code valkey.conf}, of the pod's annotation and of its arguments. The later ones win. */
     static SortedMap<String, String> of(Stored pod, String serverConfig) {
         SortedMap<String, String> directives = directives(serverConfig);
-        directives.putAll(directives(arguments(pod.pod().arguments())));
         directives.putAll(ServerConfig.parseDirectives(pod.pod().annotations().getOrDefault(Markers.DIRECTIVES, "")));
+        directives.putAll(directives(arguments(pod.pod().arguments())));
         directives.putIfAbsent(ServerConfig.ON_FAILED_COMMAND, "ignore");
         return directives;
     }

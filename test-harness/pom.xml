@@ -128,16 +128,19 @@
                     <include>**/StandaloneIT.java</include>
                     <include>**/UnsuitedStorageIT.java</include>
                     <include>**/VolumesIT.java</include>
+                    <include>**/WholeLoadIT.java</include>
                   </includes>
                   <excludedGroups>main,disturbs-operator</excludedGroups>
                 </configuration>
               </execution>
               <execution>
-                <!-- The part of "disturbances" that CI has time for: clusters of earlier releases keep their pods and keys. -->
+                <!-- The part of "disturbances" that CI has time for: clusters of earlier releases keep their pods and keys, and a new operator finds the stored spec. -->
                 <id>upgrades</id>
                 <configuration>
                   <includes>
                     <include>**/FormatOneIT.java</include>
+                    <include>**/FormatThreeIT.java</include>
+                    <include>**/SpecInForceIT.java</include>
                     <include>**/OperatorUpgradeIT.java</include>
                   </includes>
                 </configuration>

@@ -1345,6 +1345,30 @@ spec:
                       type: array
                       description: Each ValkeyConfig and the ValkeyImage, with a digest of what it has contributed.
                       items: {type: string}
+                specInForce:
+                  type: array
+                  maxItems: 1
+                  description: >-
+                    The last valid spec, as the only element. While the written spec is Invalid, the cluster is repaired with this one.
+                  items:
+                    type: object
+                    properties:
+                      generation: {type: integer, format: int64, description: The generation that it had.}
+                      observedGeneration:
+                        type: integer
+                        format: int64
+                        description: That of the status. If the two differ, an earlier release has written the status, and this is ignored.
+                      spec:
+                        type: object
+                        description: A copy of the spec, without acl and paused.
+                        x-kubernetes-preserve-unknown-fields: true
+                      shards: {type: integer, description: 'The number of shards, also if autoscaling has chosen it.'}
+                      zoneSpread: {type: string, description: "The spread over zones, also if it is the operator's default."}
+                      tlsDigest: {type: string, description: A digest that changes with the TLS Secret.}
+                      server:
+                        type: object
+                        description: The image, version, CPU, memory, directives and exporter from the ValkeyConfig and the ValkeyImage.
+                        x-kubernetes-preserve-unknown-fields: true
                 selector:
                   type: string
                   description: Label selector for the pods of the primaries, one for each shard. Autoscalers count these pods.

@@ -45,4 +45,9 @@ public record BackupSpec(
     public static BackupSpec of(Store store) {
         return new BackupSpec(store, Optional.empty(), Retention.FOR_EVER, OnShardLoss.EMPTY, Optional.empty());
     }
+
+    /** Returns a copy with another retention. */
+    public BackupSpec withRetention(Retention other) {
+        return new BackupSpec(store, schedule, other, onShardLoss, fault);
+    }
 }

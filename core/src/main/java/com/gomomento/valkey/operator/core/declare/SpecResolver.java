@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.declare.ConfigChain.Sourced;
 import com.gomomento.valkey.operator.core.directive.Spelling;
+import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -104,23 +105,35 @@ public final class SpecResolver {
             return new Resolution.Unusable(problems.sentence());
         }
 
-        return new Resolution.Resolved(new ClusterSpec(
+        return new Resolution.Resolved(spec(
+                declaration,
+                server.get(),
+                defaultZoneSpread,
+                users.resolved(),
+                declaration.tlsSecret().map(name -> catalog.secrets().get(name)).map(Catalog.Secret::fingerprint)));
+    }
+
+    /** Puts the parts of a spec together, which have been checked. */
+    static ClusterSpec spec(
+            ClusterDeclaration declaration,
+            ServerSpec server,
+            ZoneSpread defaultZoneSpread,
+            List<AclUser> users,
+            Optional<Fingerprint> tlsSecret) {
+        return new ClusterSpec(
                 declaration.key(),
                 declaration.generation(),
                 declaration.shards(),
                 declaration.replicasPerShard(),
-                server.get(),
+                server,
                 declaration.placement(defaultZoneSpread),
-                users.resolved(),
-                podAnnotations(),
-                declaration.endpoint(declaration
-                        .tlsSecret()
-                        .map(name -> catalog.secrets().get(name))
-                        .map(Catalog.Secret::fingerprint))));
+                users,
+                podAnnotations(declaration),
+                declaration.endpoint(tlsSecret));
     }
 
     /** Pods note their options, so that a pod that can't start is made anew when these change, as it is for new annotations. */
-    private SortedMap<String, String> podAnnotations() {
+    private static SortedMap<String, String> podAnnotations(ClusterDeclaration declaration) {
         SortedMap<String, String> annotations = new TreeMap<>(declaration.podAnnotations());
         PodOptions options = declaration.podOptions();
         if (!options.equals(PodOptions.NONE)) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -160,6 +161,11 @@ public record ClusterStatus(
                         pending.stream())
                 .toList();
         return with(message, all, details.withConfig(config));
+    }
+
+    /** Returns a copy with another {@link StatusDetails#specInForce}. */
+    public ClusterStatus withSpecInForce(Optional<StoredSpec> spec) {
+        return with(message, conditions, details.withSpecInForce(spec));
     }
 
     private ClusterStatus with(String words, List<Condition> all, StatusDetails further) {

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -44,10 +43,6 @@ import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
 import com.gomomento.valkey.operator.core.plan.resources.ResizeRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
-import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
-import com.gomomento.valkey.operator.core.plan.server.ModuleDrops;
-import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Situation.Basis;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -75,7 +70,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Decides the next step of one cluster with an ordered list of rules. Each rule looks for one gap between spec and observation.
@@ -89,9 +83,6 @@ public final class Planner {
     private static final Duration PAUSED_POLL = Duration.ofSeconds(2);
 
     private static final Duration HALTED_POLL = Duration.ofSeconds(30);
-
-    /** More would not fit into a condition if each had a value of the greatest length. */
-    private static final int MOST_FAULTS = 20;
 
     private static final List<Rule> RULES = List.of(
             new SharedObjectsRule(),
@@ -225,38 +216,44 @@ public final class Planner {
 
     private static Explanation explain(
             List<Rule> rules,
-            ClusterDeclaration declaration,
+            ClusterDeclaration written,
             Resolution resolution,
             Observation observation,
             Optional<ClusterStatus> published,
             Ledger remembered,
             Instant now) {
-        Optional<String> inputProblem =
-                inputProblem(declaration, resolution, observation, remembered.of(declaration.uid(), now));
-        Ledger ledger = withoutOldRefusals(remembered.of(declaration.uid(), now), resolution, inputProblem);
+        SpecInForce inForce =
+                SpecInForce.of(written, resolution, observation, published, remembered.of(written.uid(), now));
+        ClusterDeclaration declaration = inForce.declaration();
+        boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
+        Ledger ledger = withoutOldRefusals(
+                remembered.of(declaration.uid(), now), inForce.spec().filter(_ -> valid));
         Draft draft = new Draft(declaration.key(), ledger, now, QUIET_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
         observation.access().warnings().forEach(draft::tellOnce);
-        Optional<ClusterSpec> usable = switch (resolution) {
-            case Resolution.Resolved(ClusterSpec spec) when inputProblem.isEmpty() -> Optional.of(spec);
-            // Repair goes on with the last usable spec. Nothing of the unusable one takes effect (invariant S16).
-            case Resolution.Resolved ignored -> ledger.lastGood();
-            case Resolution.Unusable ignored -> ledger.lastGood();
-        };
-        inputProblem.ifPresent(problem -> draft.because(Reason.Kind.INPUT, problem));
-        usable.ifPresent(spec -> Advice.note(spec, observation, draft));
-        Optional<ClusterSpec> earlier = usable.isEmpty() ? SpecFromPods.of(declaration, observation) : Optional.empty();
-        if (usable.isEmpty() && earlier.isEmpty()) {
+
+        inForce.fault().ifPresent(fault -> draft.because(Reason.Kind.INPUT, fault));
+        if (inForce.spec().isEmpty()) {
             ClusterStatus status = StatusWriter.unresolved(
-                    declaration, published, observation.kubernetes().pods(), inputProblem.orElseThrow());
+                    declaration,
+                    published,
+                    observation.kubernetes().pods(),
+                    inForce.fault().orElseThrow());
             heartbeat.explain(status, draft, ledger);
             Ledger next = ledger.withSaid(draft.said(), heartbeat.next());
             Plan plan = new Plan(List.of(), status, draft.requeueAfter(), draft.reasons(), draft.events(), next);
             return new Explanation(plan, draft.parts());
         }
-        Basis basis = usable.isPresent() ? Basis.DECLARED : Basis.PODS;
+        Basis basis = inForce.source() == SpecInForce.Source.PODS ? Basis.PODS : Basis.DECLARED;
+        if (basis == Basis.DECLARED) {
+            Advice.note(inForce.spec().get(), observation, draft);
+        }
+        if (valid && !declaration.equals(written)) {
+            draft.progress(Draft.Rank.ASIDE, "checking the new spec before its storage and backup take effect");
+            draft.wakeWhenNoticed();
+        }
         ObservedCluster cluster = ObservedCluster.of(declaration, observation, published, ledger, now);
-        Situation declared = Situation.of(declaration, usable.or(() -> earlier).orElseThrow(), basis, cluster);
+        Situation declared = Situation.of(declaration, inForce.spec().get(), basis, cluster);
         Optional<Ledger.Doubt> doubt = UnprovenSpec.doubt(declared);
         Situation situation = UnprovenSpec.settle(
                 declared, doubt, running -> Situation.of(declaration, running, Basis.RUNNING, cluster));
@@ -266,13 +263,14 @@ public final class Planner {
         if (Succession.underWay(situation)) {
             draft.stillDisrupted(HandoverRule.POLL);
         }
-        apply(rules, basis == Basis.DECLARED, inputProblem.isEmpty(), situation, draft);
+        apply(rules, basis == Basis.DECLARED, valid, situation, draft);
         if (declaration.paused()
                 && !(draft.actions().isEmpty() && draft.reasons().isEmpty())) {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
         }
         LongWait.tell(situation, draft);
-        ClusterStatus status = StatusWriter.of(situation, draft);
+        ClusterStatus status = StatusWriter.of(situation, draft)
+                .withSpecInForce(inForce.toStore(written, published, isAccepted(declared, draft)));
         tellTransition(situation, status, draft);
         heartbeat.explain(status, draft, ledger);
         StatusPace wording = StatusPace.of(status, published, draft, ledger, now);
@@ -289,14 +287,20 @@ public final class Planner {
         return new Explanation(plan, parts);
     }
 
+    /** True if no rule has found a fault in the spec, and no server has yet to try its directives. */
+    private static boolean isAccepted(Situation declared, Draft draft) {
+        return draft.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.INPUT)
+                && declared.inputs()
+                        .directivesForNew()
+                        .equals(declared.inputs().directives().wishText());
+    }
+
     /** What was refused of an earlier spec is neither told under a new one nor delays it. */
-    private static Ledger withoutOldRefusals(Ledger ledger, Resolution resolution, Optional<String> inputProblem) {
+    private static Ledger withoutOldRefusals(Ledger ledger, Optional<ClusterSpec> valid) {
         boolean changed = !ledger.refusals().isEmpty()
-                && inputProblem.isEmpty()
-                && resolution instanceof Resolution.Resolved(ClusterSpec spec)
-                && ledger.lastGood()
-                        .filter(old -> old.generation() != spec.generation()
-                                || !ServerConfig.template(old).equals(ServerConfig.template(spec)))
+                && valid.flatMap(spec -> ledger.lastGood()
+                                .filter(old -> old.generation() != spec.generation()
+                                        || !ServerConfig.template(old).equals(ServerConfig.template(spec))))
                         .isPresent();
         if (!changed) {
             return ledger;
@@ -331,40 +335,6 @@ public final class Planner {
         }
     }
 
-    private static Optional<String> inputProblem(
-            ClusterDeclaration declaration, Resolution resolution, Observation observation, Ledger ledger) {
-        Optional<String> ofSpec = switch (resolution) {
-            case Resolution.Resolved(ClusterSpec spec) ->
-                Stream.concat(
-                                unusableUser(spec)
-                                        .or(() -> MemoryRisk.refusal(spec, declaration, observation))
-                                        .or(() -> ModuleDrops.refusal(
-                                                spec,
-                                                declaration,
-                                                observation,
-                                                ledger.lastGood()
-                                                        .filter(_ ->
-                                                                ledger.doubt().isEmpty())))
-                                        .stream(),
-                                DirectiveFaults.of(spec, observation).refused().stream()
-                                        .limit(MOST_FAULTS))
-                        .reduce((first, second) -> first + "; " + second);
-            case Resolution.Unusable(String sentence) -> Optional.of(sentence);
-        };
-        Optional<String> ofTls = observation
-                .access()
-                .tls()
-                .map(AccessReport.Certificates::fault)
-                .orElseGet(
-                        () -> declaration
-                                .tlsSecret()
-                                .filter(_ -> !declaration.deleting())
-                                .map(
-                                        _ ->
-                                                "spec.tls is set, but this program does not support TLS and will not run the cluster without it"));
-        return Stream.concat(ofSpec.stream(), ofTls.stream()).reduce((first, second) -> first + "; " + second);
-    }
-
     /** Leaves out actions on pods that are gone while their servers still run. */
     private static List<Action> possible(List<Action> actions, Situation situation) {
         Set<NodeName> there = situation.cluster().kubernetes().pods().keySet();
@@ -375,16 +345,6 @@ public final class Planner {
                     default -> true;
                 })
                 .toList();
-    }
-
-    /**
-     * Returns why a user can't be used, if there is one. It makes the whole spec unusable, because servers refuse the whole file
-     * for one bad line.
-     */
-    private static Optional<String> unusableUser(ClusterSpec spec) {
-        return spec.acl().stream()
-                .flatMap(user -> AccessFile.refusal(user).stream())
-                .findFirst();
     }
 
     private static void tellTransition(Situation situation, ClusterStatus status, Draft draft) {

@@ -4,32 +4,36 @@ import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Further fields of the status of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class StatusDetails {
     /** Nothing further. */
-    public static final StatusDetails NONE =
-            new StatusDetails(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    public static final StatusDetails NONE = new StatusDetails(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
     private final Optional<ExternalAddress> external;
     private final Optional<BackupSummary> backup;
     private final Optional<Fill> fill;
     private final Optional<Validity> certificate;
     private final Optional<AppliedConfig> config;
+    private final Optional<StoredSpec> specInForce;
 
     private StatusDetails(
             Optional<ExternalAddress> external,
             Optional<BackupSummary> backup,
             Optional<Fill> fill,
             Optional<Validity> certificate,
-            Optional<AppliedConfig> config) {
+            Optional<AppliedConfig> config,
+            Optional<StoredSpec> specInForce) {
         this.external = external;
         this.backup = backup;
         this.fill = fill;
         this.certificate = certificate;
         this.config = config;
+        this.specInForce = specInForce;
     }
 
     /** Returns {@code status.external}; empty while no Service can be reached from outside of Kubernetes. */
@@ -39,7 +43,7 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #external}. */
     public StatusDetails withExternal(Optional<ExternalAddress> other) {
-        return new StatusDetails(other, backup, fill, certificate, config);
+        return new StatusDetails(other, backup, fill, certificate, config, specInForce);
     }
 
     /** Returns {@code status.backup}; empty if the cluster has nothing to do with backups. */
@@ -49,7 +53,7 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #backup}. */
     public StatusDetails withBackup(Optional<BackupSummary> other) {
-        return new StatusDetails(external, other, fill, certificate, config);
+        return new StatusDetails(external, other, fill, certificate, config, specInForce);
     }
 
     /** Returns the last restore or import; empty if there was none. */
@@ -59,7 +63,7 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #fill}. */
     public StatusDetails withFill(Optional<Fill> other) {
-        return new StatusDetails(external, backup, other, certificate, config);
+        return new StatusDetails(external, backup, other, certificate, config, specInForce);
     }
 
     /** Returns {@code status.certificate}: of the certificates in use and their CAs, the one that expires first. */
@@ -69,7 +73,7 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #certificate}. */
     public StatusDetails withCertificate(Optional<Validity> other) {
-        return new StatusDetails(external, backup, fill, other, config);
+        return new StatusDetails(external, backup, fill, other, config, specInForce);
     }
 
     /** Returns {@code status.config}; empty if the cluster takes part in no rollouts. */
@@ -79,7 +83,17 @@ public final class StatusDetails {
 
     /** Returns a copy with another {@link #config}. */
     public StatusDetails withConfig(Optional<AppliedConfig> other) {
-        return new StatusDetails(external, backup, fill, certificate, other);
+        return new StatusDetails(external, backup, fill, certificate, other, specInForce);
+    }
+
+    /** Returns {@code status.specInForce}; empty until the cluster has had a valid spec under an operator that stores it. */
+    public Optional<StoredSpec> specInForce() {
+        return specInForce;
+    }
+
+    /** Returns a copy with another {@link #specInForce}. */
+    public StatusDetails withSpecInForce(Optional<StoredSpec> other) {
+        return new StatusDetails(external, backup, fill, certificate, config, other);
     }
 
     @Override
@@ -89,17 +103,18 @@ public final class StatusDetails {
                 && backup.equals(that.backup)
                 && fill.equals(that.fill)
                 && certificate.equals(that.certificate)
-                && config.equals(that.config);
+                && config.equals(that.config)
+                && specInForce.equals(that.specInForce);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(external, backup, fill, certificate, config);
+        return Objects.hash(external, backup, fill, certificate, config, specInForce);
     }
 
     @Override
     public String toString() {
         return "StatusDetails[external=" + external + ", backup=" + backup + ", fill=" + fill + ", certificate="
-                + certificate + ", config=" + config + "]";
+                + certificate + ", config=" + config + ", specInForce=" + specInForce + "]";
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile;
 
 import com.gomomento.valkey.operator.core.access.Trust;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
@@ -12,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -65,6 +67,9 @@ final class Phases {
     private Duration spentOnAccess = Duration.ZERO;
     private Instant plannedAt;
 
+    /** The declaration with which the plan was made. The phases after the plan read no other. */
+    private ClusterDeclaration inForce;
+
     Phases(Setup setup, KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
         this(
                 setup,
@@ -92,8 +97,10 @@ final class Phases {
         this.now = now;
         this.plannedAt = now;
         this.resolution = resolution;
-        this.spec =
-                resolution instanceof Resolution.Resolved(ClusterSpec usable) ? Optional.of(usable) : ledger.lastGood();
+        this.spec = resolution instanceof Resolution.Resolved(ClusterSpec usable)
+                ? Optional.of(usable)
+                : SpecInForce.earlier(cluster.declaration(), SpecInForce.stored(cluster.published()), ledger);
+        this.inForce = cluster.declaration();
         this.tls = Targets.trust(cluster, ledger.access());
         this.standalone = cluster.declaration().reach().isStandalone()
                 ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
@@ -162,6 +169,8 @@ final class Phases {
 
     Plan plan(Observation observation) {
         Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, ledger);
+        inForce = SpecInForce.of(cluster.declaration(), resolution, observation, cluster.published(), informed)
+                .declaration();
         Plan plan = planning.plan(
                 cluster.declaration(),
                 resolution,
@@ -178,7 +187,7 @@ final class Phases {
     Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
         Ledger after = outcome.ledger();
         List<BackupAction> actions = cluster.published()
-                .map(status -> BackupPlanner.actions(cluster.declaration(), observation, status, plan, after, now))
+                .map(status -> BackupPlanner.actions(inForce, observation, status, plan, after, now))
                 .orElse(List.of());
         if (actions.isEmpty()) {
             return outcome;
@@ -186,7 +195,7 @@ final class Phases {
         Map<String, ActionResult> results = BackupStep.run(
                 context,
                 kubernetes.backups().orElseThrow(),
-                cluster.declaration(),
+                inForce,
                 new ChangeGate(kubernetes, cluster),
                 actions,
                 after);
@@ -199,7 +208,7 @@ final class Phases {
 
     Outcome execute(Plan plan, Observation observation, boolean allowed) {
         Results results = allowed
-                ? new Execution(context, kubernetes, cluster.declaration(), observation).run(plan, plannedAt)
+                ? new Execution(context, kubernetes, inForce, observation).run(plan, plannedAt)
                 : new Results(new LinkedHashMap<>());
         return new Outcome(results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
     }

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
@@ -226,7 +227,8 @@ public final class ReconcileLoop {
     /** False if a shard whose data is on a volume would look lost. */
     private static boolean seesVolumes(KubernetesPort.Present cluster) {
         return cluster.view().details().volumes().isPresent()
-                || (cluster.declaration().details().storage().isEmpty()
+                || (SpecInForce.eitherOf(cluster.declaration(), cluster.published())
+                                .allMatch(asked -> asked.storage().isEmpty())
                         && cluster.view().pods().values().stream()
                                 .allMatch(pod -> pod.details().volume().isEmpty()));
     }

@@ -177,6 +177,9 @@ class FillTest {
 
         world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.EMPTY);
 
+        assertThat(world.step().actions())
+                .as("the spec is stored first")
+                .noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
         assertThat(world.step().actions()).noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
         assertThat(world.fill().isUnfinished()).isFalse();
         assertThat(world.step().actions()).anyMatch(ValkeyAction.ClaimSlots.class::isInstance);

@@ -89,11 +89,11 @@ class StatusTest {
                 .contains("nothing is changed while spec.paused is true");
     }
 
-    /** An operator that has just started knows no earlier wish, and pods of an older release don't tell any. */
+    /** An operator that has just started knows no earlier wish, and neither the status nor the pods of an older release tell any. */
     @Test
     void withoutAnyUsableWishTheStatusTellsWhichNodesStayLost() {
         Scene scene = Scene.active(3, 1);
-        ClusterStatus before = scene.plan().status();
+        ClusterStatus before = scene.plan().status().withSpecInForce(Optional.empty());
         scene.unusable = Optional.of("ValkeyConfig config does not exist");
         scene.nodes.forEach(node -> node.ofOldRelease = true);
         assertThat(scene.plan(before).status().message()).isEqualTo("ValkeyConfig config does not exist");

@@ -2,8 +2,10 @@ package com.gomomento.valkey.operator.kubernetes.cache;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.Lists;
@@ -34,15 +36,21 @@ public final class FreshCopies {
     /** Stores all from which a lost shard of this cluster could come back. Returns false if the mirror may still lack something. */
     public boolean read(ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
-        boolean restores = cluster.details()
-                .backup()
-                .filter(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE)
-                .isPresent();
+        List<DeclarationDetails> asked = SpecInForce.eitherOf(
+                        cluster,
+                        mirror.clusters
+                                .get(ObjectName.of(key))
+                                .flatMap(seen -> seen.value().status()))
+                .toList();
+        boolean restores = asked.stream()
+                .flatMap(details -> details.backup().stream())
+                .anyMatch(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE);
         String claims = ResourceKind.CLAIM.path(key.namespace()) + "?labelSelector="
                 + URLEncoder.encode(
                         ResourceKind.CLAIM.labelSelector().orElseThrow() + "," + Markers.INSTANCE + "=" + key.name(),
                         StandardCharsets.UTF_8);
-        return (cluster.details().storage().isEmpty() || list(mirror.claims, claims, _ -> true))
+        return (asked.stream().allMatch(details -> details.storage().isEmpty())
+                        || list(mirror.claims, claims, _ -> true))
                 && (!restores
                         || list(
                                 mirror.backups,

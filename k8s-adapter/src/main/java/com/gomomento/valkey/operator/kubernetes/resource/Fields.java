@@ -44,6 +44,11 @@ final class Fields {
         return value == null ? new Fields(at(name), Map.of()) : asObject(at(name), value);
     }
 
+    /** The object as it is, for a copy. */
+    Map<?, ?> values() {
+        return values;
+    }
+
     /** True if {@code name} has a value other than null. */
     boolean has(String name) {
         return values.get(name) != null;

@@ -61,7 +61,10 @@ public final class ResourceDecoder {
 
     /** Like {@link #clusterStatus}, but with the reason if the status can't be read. */
     static Decoded<Optional<ClusterStatus>> readClusterStatus(CustomObject resource) {
-        return read(resource, (_, root) -> readClusterStatus(root.object("status")));
+        return read(
+                resource,
+                (_, root) -> readClusterStatus(root.object("status"))
+                        .map(status -> status.withSpecInForce(StoredSpecFields.read(resource))));
     }
 
     /** Reads a ValkeyNode. */

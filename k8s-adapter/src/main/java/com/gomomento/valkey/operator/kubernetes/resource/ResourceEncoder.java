@@ -74,6 +74,7 @@ public final class ResourceEncoder {
                                 Map.of("notBefore", time(valid.notBefore()), "notAfter", time(valid.notAfter()))));
         BackupEncoder.addTo(json, status.details());
         putOrNull(json, "config", status.details().config().map(RolloutFields::json));
+        putOrNull(json, StoredSpecFields.FIELD, StoredSpecFields.json(status, current));
         json.put("selector", selector(current));
         return json;
     }

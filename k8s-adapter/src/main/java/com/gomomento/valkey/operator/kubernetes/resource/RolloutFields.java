@@ -77,7 +77,7 @@ final class RolloutFields {
     }
 
     /** The same fields as in a ValkeyConfig. */
-    private static Map<String, Object> json(Exporter exporter) {
+    static Map<String, Object> json(Exporter exporter) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("image", exporter.image());
         json.put("resources", Map.of("cpu", exporter.cpu(), "memory", exporter.memory()));
@@ -125,13 +125,13 @@ final class RolloutFields {
         return json;
     }
 
-    private static List<String> lines(SortedMap<String, String> map) {
+    static List<String> lines(SortedMap<String, String> map) {
         return map.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue())
                 .toList();
     }
 
-    private static SortedMap<String, String> pairs(List<String> lines) {
+    static SortedMap<String, String> pairs(List<String> lines) {
         SortedMap<String, String> map = new TreeMap<>();
         for (String line : lines) {
             String[] pair = line.split(": ", 2);

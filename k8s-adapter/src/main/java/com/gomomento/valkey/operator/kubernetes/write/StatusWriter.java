@@ -52,6 +52,7 @@ public final class StatusWriter {
     private final Map<String, Instant> writtenAt = new ConcurrentHashMap<>();
     private final Map<String, Instant> prunedAt = new ConcurrentHashMap<>();
     private volatile Instant configPrunedAt = Instant.EPOCH;
+    private volatile Instant specPrunedAt = Instant.EPOCH;
     private final OwnedWriter writer;
     private final Mirror mirror;
     private final InstantSource clock;
@@ -73,11 +74,17 @@ public final class StatusWriter {
         if (prunedAt.containsKey(owner.uid()) && status.loss().equals(observed.flatMap(ClusterStatus::loss))) {
             return new ActionResult.AlreadyDone();
         }
-        ActionResult result = write(owner, observed, status, nextSteps);
+        ActionResult result =
+                write(owner, observed, keepsSpec() ? status : status.withSpecInForce(Optional.empty()), nextSteps);
         if (result.equals(new ActionResult.Rejected(OwnedWriter.OLD_CRDS))) {
-            if (known(owner)
-                    .flatMap(cluster -> cluster.value().status())
-                    .equals(Optional.of(status.withRollout(Optional.empty(), Optional.empty())))) {
+            ClusterStatus withoutSpec = status.withSpecInForce(Optional.empty());
+            Optional<ClusterStatus> kept =
+                    known(owner).flatMap(cluster -> cluster.value().status());
+            specPrunedAt = now;
+            if (kept.equals(Optional.of(withoutSpec))) {
+                return new ActionResult.Applied();
+            }
+            if (kept.equals(Optional.of(withoutSpec.withRollout(Optional.empty(), Optional.empty())))) {
                 configPrunedAt = now;
                 return new ActionResult.Applied();
             }
@@ -96,6 +103,11 @@ public final class StatusWriter {
     /** False if the API server has lately dropped {@code status.config}. */
     public boolean keepsConfig() {
         return configPrunedAt.plus(WITHOUT_CONFIG).isBefore(clock.instant());
+    }
+
+    /** False for a while after the CRDs have dropped {@code status.specInForce}. The operator's memory has to do until they are applied. */
+    private boolean keepsSpec() {
+        return specPrunedAt.plus(WITHOUT_CONFIG).isBefore(clock.instant());
     }
 
     /**

@@ -70,7 +70,10 @@ class SchemaTest {
             "status.conditions[0].observedGeneration",
             "status.utilization.");
 
-    /** A status with a value in every field. */
+    /** It is dropped without an error if it is wrong. {@link StoredSpecFieldsTest} compares it with the schema. */
+    private static final String STORED_SPEC = "status.specInForce";
+
+    /** A status with a value in every other field. */
     static final ClusterStatus STATUS = new ClusterStatus(
             ClusterState.ACTIVE,
             "",
@@ -243,7 +246,7 @@ class SchemaTest {
                 // The status of a ValkeyConfig is only a report.
                 .filter(section -> kind != ValkeyKind.CONFIG || section.equals("spec"))
                 .flatMap(section -> schema.leaves(section).keySet().stream())
-                .filter(path -> NOT_READ.stream().noneMatch(path::startsWith))
+                .filter(path -> NOT_READ.stream().noneMatch(path::startsWith) && !path.startsWith(STORED_SPEC))
                 .toList();
 
         assertThat(problem(kind, full(schema))).isEmpty();
@@ -279,7 +282,10 @@ class SchemaTest {
         Map<String, Object> spec =
                 ResourceEncoder.nodeSpec("a", new ShardId(0), 0, Optional.of(new NodeName("a-00001")));
 
-        assertThat(paths("status", cluster)).isEqualTo(known(ValkeyKind.CLUSTER, "status"));
+        SortedSet<String> ofCluster = known(ValkeyKind.CLUSTER, "status");
+        ofCluster.removeIf(path -> path.startsWith(STORED_SPEC));
+        cluster.remove(StoredSpecFields.FIELD);
+        assertThat(paths("status", cluster)).isEqualTo(ofCluster);
         List<ClusterKey> one = List.of(new ClusterKey("b", "a"));
         assertThat(paths("status", ResourceEncoder.configStatus(new Report(1, one, one, one, one))))
                 .isEqualTo(known(ValkeyKind.CONFIG, "status"));

@@ -134,7 +134,9 @@ public final class StatusWriter {
                 .collect(Collectors.joining(", "));
         String problem =
                 lost.isEmpty() ? unusable : unusable + "; until then these lost pods are not replaced: " + lost;
-        return invalid(declaration, published, nodes, problem);
+        boolean down =
+                declaration.formedAt().isPresent() && pods.values().stream().noneMatch(PodView::ready);
+        return invalid(declaration, published, nodes, down ? "no primary serves clients; " + problem : problem);
     }
 
     /**

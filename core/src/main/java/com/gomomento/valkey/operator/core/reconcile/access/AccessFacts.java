@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
-import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -15,7 +15,9 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,13 +30,15 @@ import java.util.TreeSet;
  *
  * @param servers the reports of the servers that have answered
  * @param fill the restore or import that the status tells of, unless it is finished
+ * @param stored the declaration that the status stores as the last valid one
  */
 record AccessFacts(
         ClusterDeclaration declaration,
         Catalog catalog,
         KubernetesView view,
         SortedMap<NodeName, Reachable> servers,
-        Optional<Fill> fill) {
+        Optional<Fill> fill,
+        Optional<ClusterDeclaration> stored) {
 
     static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
         SortedMap<NodeName, Reachable> servers = new TreeMap<>();
@@ -48,7 +52,23 @@ record AccessFacts(
                 cluster.catalog(),
                 cluster.view(),
                 servers,
-                cluster.published().flatMap(ClusterStatus::unfinishedFill));
+                cluster.published().flatMap(ClusterStatus::unfinishedFill),
+                SpecInForce.stored(cluster.published()).map(StoredSpec::declaration));
+    }
+
+    /** True if the written spec or the one in force takes backups. */
+    boolean takesBackups() {
+        return declaration
+                .details()
+                .backup()
+                .or(() -> stored.flatMap(valid -> valid.details().backup()))
+                .isPresent();
+    }
+
+    /** True if the ValkeyCluster's spec was edited since it was last found valid. */
+    boolean isEdited() {
+        return stored.filter(valid -> valid.generation() != declaration.generation())
+                .isPresent();
     }
 
     NodeId id(NodeName server) {

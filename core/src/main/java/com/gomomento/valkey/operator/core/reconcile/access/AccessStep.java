@@ -5,9 +5,12 @@ import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
@@ -50,8 +53,18 @@ public final class AccessStep {
                 .tls()
                 .filter(_ -> declaration.tlsSecret().isPresent())
                 .map(port -> new TlsStep(context, port, facts, gate, findings, known));
-        Optional<AccessReport.Users> ofUsers = users.map(step -> step.run(resolution, secrets));
-        Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(secrets));
+        // Nothing of an invalid edit takes effect. A broken TLS Secret alone must not keep a password from being
+        // revoked.
+        boolean faulty = SpecInForce.hasFaultyEdit(
+                        declaration, resolution, new Observation(cluster.view(), reports), cluster.published(), ledger)
+                || (facts.isEdited() && tls.filter(TlsStep::isSecretFaulty).isPresent());
+        Optional<ClusterSpec> spec = resolution instanceof Resolution.Resolved(ClusterSpec usable) && !faulty
+                ? Optional.of(usable)
+                : Optional.empty();
+        Optional<AccessReport.Users> ofUsers = users.map(step -> step.run(spec, secrets));
+        ClusterDeclaration inForce =
+                facts.stored().filter(_ -> faulty || findings.refusesInput()).orElse(declaration);
+        Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(inForce, secrets));
         Ledger next = ledger.withAccess(new AccessLedger(
                 users.map(UsersStep::checks).orElse(known.users()),
                 users.map(UsersStep::rulings).orElse(known.rulings()),

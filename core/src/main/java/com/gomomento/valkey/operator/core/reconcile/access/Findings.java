@@ -35,6 +35,11 @@ final class Findings {
         awaitingFiles.add(member);
     }
 
+    /** True if a server has refused a part of the spec. */
+    boolean refusesInput() {
+        return reasons.stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT);
+    }
+
     AccessReport report(Optional<AccessReport.Users> users, Optional<AccessReport.Certificates> tls) {
         return new AccessReport(users, tls, reasons, warnings, List.copyOf(awaitingFiles));
     }

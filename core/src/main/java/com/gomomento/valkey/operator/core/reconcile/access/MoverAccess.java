@@ -23,7 +23,7 @@ final class MoverAccess {
     static List<String> withBackupUser(List<String> clients, AccessFacts facts) {
         return Stream.concat(
                         clients.stream(),
-                        facts.declaration().details().backup().map(_ -> line(MoverUser.BACKUP, 0, facts)).stream())
+                        facts.takesBackups() ? Stream.of(line(MoverUser.BACKUP, 0, facts)) : Stream.empty())
                 .toList();
     }
 

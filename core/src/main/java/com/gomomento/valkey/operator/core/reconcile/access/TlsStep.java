@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.access.ServedCertificate;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.access.TlsSecret;
 import com.gomomento.valkey.operator.core.access.Validity;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Tls;
@@ -49,6 +50,7 @@ final class TlsStep {
     private final ChangeGate gate;
     private final Findings findings;
     private final SortedMap<NodeName, AccessLedger.TlsCheck> checks;
+    private final Examination secret;
     private Optional<MountedCertificates> mounted;
 
     TlsStep(Context context, TlsPort port, AccessFacts facts, ChangeGate gate, Findings findings, AccessLedger known) {
@@ -58,23 +60,33 @@ final class TlsStep {
         this.gate = gate;
         this.findings = findings;
         this.mounted = facts.view().certificates().or(known::mounted);
+        this.secret = TlsSecret.validate(facts.declaration(), facts.catalog(), port::examine, context.now());
         this.checks = new TreeMap<>(known.certificates());
         checks.entrySet()
                 .removeIf(check ->
                         !facts.answersAs(check.getKey(), check.getValue().server()));
     }
 
-    AccessReport.Certificates run(SecretWriter secrets) {
+    /** True if the Secret that the written spec names can't be used. */
+    boolean isSecretFaulty() {
+        return secret instanceof Examination.Faulty;
+    }
+
+    /** Renews the certificates from the Secret, unless {@code inForce} names another, and gives the servers its options. */
+    AccessReport.Certificates run(ClusterDeclaration inForce, SecretWriter secrets) {
         Instant now = context.now();
-        Examination secret = TlsSecret.validate(facts.declaration(), facts.catalog(), port::examine, now);
+        boolean named = inForce.tlsSecret().equals(facts.declaration().tlsSecret())
+                && inForce.details()
+                        .caSource()
+                        .equals(facts.declaration().details().caSource());
         Optional<Renewal> renewal = mounted.flatMap(this::renewal);
         Set<NodeName> members = facts.members();
         members.removeIf(facts::isAdopted);
         Set<NodeName> lagging = new TreeSet<>(members);
-        renewal.ifPresent(files -> load(files).forEach(lagging::remove));
+        renewal.ifPresent(files -> load(files, inForce.tls()).forEach(lagging::remove));
         Optional<MountedCertificates> next = mounted;
         boolean unfinished = false;
-        if (secret instanceof Examination.Sound wanted) {
+        if (secret instanceof Examination.Sound wanted && (named || mounted.isEmpty())) {
             MountedCertificates goal = Renewal.first(wanted, now);
             Renewal.Uptake some = lagging.equals(members) ? Renewal.Uptake.NONE : Renewal.Uptake.SOME;
             next = Optional.of(renewal.filter(_ -> !members.isEmpty())
@@ -143,9 +155,9 @@ final class TlsStep {
     }
 
     /** Returns the servers that use the offered files afterwards. */
-    private List<NodeName> load(Renewal renewal) {
+    private List<NodeName> load(Renewal renewal, Tls wanted) {
         Examination.Sound offered = renewal.offered();
-        Tls tls = isServerOnly(renewal) ? Tls.DEFAULT : facts.declaration().tls();
+        Tls tls = isServerOnly(renewal) ? Tls.DEFAULT : wanted;
         handshake(Stream.concat(
                         facts.servers().keySet().stream()
                                 .filter(name -> !checks.containsKey(name) && !facts.isAdopted(name)),

@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
-import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -59,10 +58,8 @@ final class UsersStep {
         this.servers = new UsersOnServers(context, port, facts, gate, findings, rulings, known);
     }
 
-    AccessReport.Users run(Resolution resolution, SecretWriter secrets) {
+    AccessReport.Users run(Optional<ClusterSpec> spec, SecretWriter secrets) {
         KubernetesView view = facts.view();
-        Optional<ClusterSpec> spec =
-                resolution instanceof Resolution.Resolved(ClusterSpec usable) ? Optional.of(usable) : Optional.empty();
         FileToStore toStore = new FileToStore(facts, lastFile, spec, context.now());
         UserChoice.Wanted wanted = view.credentials()
                 .flatMap(_ -> spec)
@@ -140,7 +137,15 @@ final class UsersStep {
                         facts.servers().keySet().stream().limit(SAMPLE).toList()))
                 .values()
                 .stream()
-                .filter(server -> !MoverAccess.isClosed(server))
+                .filter(server -> !MoverAccess.isClosed(server) && !hasUsersForLoad(server))
                 .toList();
+    }
+
+    /** A server that has loaded an old volume has a default user that is off and has all rights. */
+    private static boolean hasUsersForLoad(ServerUsers server) {
+        return server.accounts().stream()
+                .anyMatch(user -> user.name().equals(Account.DEFAULT)
+                        && user.logins().equals(List.of("off"))
+                        && user.rules().contains("+@all"));
     }
 }

@@ -3,11 +3,11 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +44,9 @@ public final class ChangeGate {
 
     /** False if the cache may lack a volume or a backup that has the data which seems lost. */
     public boolean confirmsLoss() {
-        DeclarationDetails asked = cluster.declaration().details();
-        return (asked.storage().isEmpty() && asked.backup().isEmpty())
+        return SpecInForce.eitherOf(cluster.declaration(), cluster.published())
+                        .allMatch(asked ->
+                                asked.storage().isEmpty() && asked.backup().isEmpty())
                 || !isOpen(cluster.declaration())
                 || isOpenOnFreshInputs();
     }

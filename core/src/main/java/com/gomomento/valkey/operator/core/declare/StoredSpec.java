@@ -1,0 +1,78 @@
+package com.gomomento.valkey.operator.core.declare;
+
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code status.specInForce} of a ValkeyCluster: its last valid spec. While the written spec is Invalid, the cluster is repaired with this
+ * one. It has no users, because their password hashes are secret. The users in force are those of the cluster's ACL file.
+ *
+ * @param declaration the fields of the ValkeyCluster's spec, and its generation. It has neither users nor annotations, and is not paused.
+ * @param server what the ValkeyConfig and the ValkeyImage have said
+ * @param zoneSpread that of the declaration, or else the operator's default
+ * @param tlsSecret a digest of the TLS Secret
+ */
+public record StoredSpec(
+        ClusterDeclaration declaration, ServerSpec server, ZoneSpread zoneSpread, Optional<Fingerprint> tlsSecret) {
+
+    /** Keeps only those parts of the declaration that are stored. */
+    public StoredSpec {
+        declaration = merged(declaration, ClusterDeclaration.of(declaration.key(), declaration.uid(), "", 1, 0));
+    }
+
+    /** Returns what is stored of a declaration and of the spec that it resolves to. */
+    public static StoredSpec of(ClusterDeclaration declaration, ClusterSpec spec) {
+        return new StoredSpec(
+                declaration,
+                spec.server(),
+                spec.placement().zoneSpread(),
+                spec.endpoint().tlsSecret());
+    }
+
+    /**
+     * Returns the declaration in force. The user can still pause the cluster, delete it and annotate it, so these parts are the written ones.
+     * So is the generation, which the status has to name.
+     */
+    public ClusterDeclaration inPlaceOf(ClusterDeclaration written) {
+        return merged(declaration, written, written.generation());
+    }
+
+    /** Returns the resolved spec, without users. */
+    public ClusterSpec resolve(ClusterDeclaration written) {
+        return SpecResolver.spec(merged(declaration, written), server, zoneSpread, List.of(), tlsSecret);
+    }
+
+    private static ClusterDeclaration merged(ClusterDeclaration spec, ClusterDeclaration rest) {
+        return merged(spec, rest, spec.generation());
+    }
+
+    private static ClusterDeclaration merged(ClusterDeclaration spec, ClusterDeclaration rest, long generation) {
+        return new ClusterDeclaration(
+                rest.key(),
+                rest.uid(),
+                generation,
+                rest.deleting(),
+                rest.formedAt(),
+                spec.configRef(),
+                spec.shards(),
+                spec.replicasPerShard(),
+                List.of(),
+                spec.tlsSecret(),
+                spec.zones(),
+                spec.zoneSpread(),
+                spec.nodeSelector(),
+                spec.tolerations(),
+                spec.podAnnotations(),
+                rest.paused(),
+                spec.tls(),
+                rest.rotation(),
+                rest.dnsDomain(),
+                rest.requests(),
+                spec.podOptions(),
+                spec.details());
+    }
+}

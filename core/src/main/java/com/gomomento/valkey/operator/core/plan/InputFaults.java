@@ -1,0 +1,79 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
+import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
+import com.gomomento.valkey.operator.core.plan.server.ModuleDrops;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds why the written spec can't be used, as far as that is known before any rule has run. */
+final class InputFaults {
+
+    /** More would not fit into a condition if each had a value of the greatest length. */
+    private static final int MOST_FAULTS = 20;
+
+    private InputFaults() {}
+
+    /**
+     * Returns all faults in one sentence, with those that servers have found in users and certificates.
+     *
+     * @param before the last usable spec, unless pods have failed with it
+     */
+    static Optional<String> all(
+            ClusterDeclaration declaration,
+            Resolution resolution,
+            Observation observation,
+            Optional<ClusterSpec> before) {
+        Optional<String> ofTls = observation
+                .access()
+                .tls()
+                .map(AccessReport.Certificates::fault)
+                .orElseGet(
+                        () -> declaration
+                                .tlsSecret()
+                                .filter(_ -> !declaration.deleting())
+                                .map(
+                                        _ ->
+                                                "spec.tls is set, but this program does not support TLS and will not run the cluster without it"));
+        return joined(Stream.concat(ofSpec(declaration, resolution, observation, before).stream(), ofTls.stream()));
+    }
+
+    /** True if a server has refused a rule of the users. AccessRule reports that. */
+    static boolean areUsersRefused(Observation observation) {
+        return observation.access().reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT);
+    }
+
+    /** Like {@link #all}, before users and certificates were judged. */
+    static Optional<String> ofSpec(
+            ClusterDeclaration declaration,
+            Resolution resolution,
+            Observation observation,
+            Optional<ClusterSpec> before) {
+        return switch (resolution) {
+            case Resolution.Resolved(ClusterSpec spec) ->
+                joined(Stream.concat(
+                        unusableUser(spec)
+                                .or(() -> MemoryRisk.refusal(spec, declaration, observation))
+                                .or(() -> ModuleDrops.refusal(spec, declaration, observation, before))
+                                .stream(),
+                        DirectiveFaults.of(spec, observation).refused().stream().limit(MOST_FAULTS)));
+            case Resolution.Unusable(String sentence) -> Optional.of(sentence);
+        };
+    }
+
+    /** One such user makes the whole spec unusable, because servers refuse the whole file for one bad line. */
+    private static Optional<String> unusableUser(ClusterSpec spec) {
+        return spec.acl().stream()
+                .flatMap(user -> AccessFile.refusal(user).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> joined(Stream<String> faults) {
+        return faults.reduce((first, second) -> first + "; " + second);
+    }
+}

@@ -1,0 +1,145 @@
+package com.gomomento.valkey.operator.kubernetes.resource;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes {@code status.specInForce}. It has a copy of the spec as the API server had it, and the same decoder reads both. So
+ * it has every field, also those that are added later.
+ */
+final class StoredSpecFields {
+
+    static final String FIELD = "specInForce";
+
+    /** The users have password hashes, and a pause is no part of what the cluster is to be. */
+    private static final Set<String> NOT_STORED = Set.of("acl", "paused");
+
+    private StoredSpecFields() {}
+
+    /** Returns the stored spec; empty if there is none that can be trusted. That never makes the rest of the status unreadable. */
+    static Optional<StoredSpec> read(CustomObject cluster) {
+        try {
+            Fields status = Fields.root(cluster.content()).object("status");
+            return status.objects(FIELD).stream()
+                    .findFirst()
+                    // An earlier release has written the status since, and may have followed other specs.
+                    .filter(stored ->
+                            stored.wholeNumber("observedGeneration").equals(status.wholeNumber("observedGeneration")))
+                    .flatMap(stored -> readOne(cluster, stored));
+        } catch (UnreadableFieldException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<StoredSpec> readOne(CustomObject cluster, Fields stored) {
+        return declaration(cluster, stored)
+                .map(declaration -> new StoredSpec(
+                        declaration,
+                        server(stored.object("server")),
+                        stored.requiredWord("zoneSpread", Words.ZONE_SPREAD),
+                        stored.text("tlsDigest").map(Fingerprint::new)));
+    }
+
+    private static Optional<ClusterDeclaration> declaration(CustomObject cluster, Fields stored) {
+        CustomObject then = new CustomObject(
+                cluster.namespace(),
+                cluster.name(),
+                cluster.uid(),
+                stored.wholeNumber("generation").orElse(0),
+                false,
+                Map.of(
+                        "spec",
+                        stored.object("spec").values(),
+                        "status",
+                        Map.of("autoscaling", Map.of("shards", stored.requiredInteger("shards")))));
+        return ResourceDecoder.cluster(then)
+                        instanceof Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration)
+                ? Optional.of(declaration)
+                : Optional.empty();
+    }
+
+    private static ServerSpec server(Fields server) {
+        String memory = server.text("memory").orElse(Resources.NONE);
+        return new ServerSpec(
+                server.requiredText("image"),
+                ServerVersion.parse(server.requiredText("version")),
+                new Resources(
+                        server.text("cpu").orElse(Resources.NONE),
+                        memory,
+                        Quantity.parseBytes(memory).orElse(0L)),
+                RolloutFields.pairs(server.texts("directives")),
+                server.texts("ignored"),
+                PodFields.exporter(server));
+    }
+
+    /**
+     * Returns the field's value. It is a list of one element, because a merge patch would mix an object with the one before.
+     *
+     * @param current the ValkeyCluster as it is now. If it does not have the spec of the plan any more, the field stays as it is.
+     */
+    static Optional<List<Map<String, Object>>> json(ClusterStatus status, CustomObject current) {
+        return status.details()
+                .specInForce()
+                .flatMap(wanted -> Stream.concat(Stream.of(wanted), read(current).stream())
+                        .flatMap(stored -> texts(current)
+                                .map(spec -> json(stored, spec, status))
+                                .filter(json ->
+                                        readOne(current, Fields.root(json)).equals(Optional.of(stored))))
+                        .findFirst()
+                        .map(List::of));
+    }
+
+    /** Returns the specs that there are to copy: the written one, and the one that is stored already. */
+    private static Stream<Fields> texts(CustomObject cluster) {
+        Fields root = Fields.root(cluster.content());
+        return Stream.concat(
+                Stream.of(root.object("spec")),
+                read(cluster)
+                        .map(_ ->
+                                root.object("status").objects(FIELD).getFirst().object("spec"))
+                        .stream());
+    }
+
+    private static Map<String, Object> json(StoredSpec stored, Fields spec, ClusterStatus status) {
+        Map<Object, Object> fields = new HashMap<>(spec.values());
+        fields.keySet().removeAll(NOT_STORED);
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("generation", stored.declaration().generation());
+        json.put("observedGeneration", status.observedGeneration());
+        json.put("spec", fields);
+        json.put("shards", stored.declaration().shards());
+        json.put("zoneSpread", stored.zoneSpread().word());
+        stored.tlsSecret().ifPresent(digest -> json.put("tlsDigest", digest.hex()));
+        json.put("server", json(stored.server()));
+        return json;
+    }
+
+    private static Map<String, Object> json(ServerSpec server) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("image", server.image());
+        json.put("version", server.version().toString());
+        json.put("cpu", server.resources().cpu());
+        json.put("memory", server.resources().memory());
+        json.put("directives", RolloutFields.lines(server.directives()));
+        json.put("ignored", server.ignored());
+        server.exporter().map(RolloutFields::json).ifPresent(exporter -> {
+            exporter.values().removeIf(Objects::isNull);
+            json.put("exporter", exporter);
+        });
+        return json;
+    }
+}

@@ -17,7 +17,10 @@
 prepare_integration_tests() {
     local beside
     choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
-    prepare_parts operator &
+    {
+        prepare_parts operator
+        ensure_released_image
+    } &
     beside=$!
     compile_integration_tests
     wait "$beside" || exit 1 # it has said why
@@ -111,6 +114,8 @@ export_facts() {
     export VALKEY_OPERATOR_IT_CONTAINERD_SOCKETS
     export VALKEY_OPERATOR_IT_AUDIT_LOG=$STATE/log/audit.jsonl # every request of the operator's service account
     export VALKEY_OPERATOR_IT_REPOSITORY=$ROOT
+    VALKEY_OPERATOR_IT_RELEASED=$(released_image_folder) # image.tar and deploy
+    export VALKEY_OPERATOR_IT_RELEASED
     export_server_roots
 }
 

@@ -75,6 +75,40 @@ make_operator_image() {
     tidy_images
 }
 
+# The last release. The test of upgrades runs its image, so that volumes and backups are written by that release's own programs.
+LAST_RELEASE=5df8ce65
+
+released_image_folder() {
+    echo "$CACHE/images/released-$LAST_RELEASE"
+}
+
+ensure_released_image() {
+    step "Image of commit $LAST_RELEASE"
+    [ -e "$(released_image_folder)/image.tar" ] || with_lock "$CACHE/operator.lock" 1800 make_released_image
+    step_done
+}
+
+make_released_image() {
+    local work system tree
+    [ ! -e "$(released_image_folder)/image.tar" ] || return 0
+    git -C "$ROOT" cat-file -e "$LAST_RELEASE^{commit}" 2>/dev/null ||
+        die "commit $LAST_RELEASE is not in this clone; get the whole history with git fetch --unshallow"
+    work=$(new_image_folder)
+    tree=$work/checkout
+    mkdir "$tree"
+    git -C "$ROOT" archive "$LAST_RELEASE" | tar -x -C "$tree"
+    system=$(system_folder)
+    ensure_system_layers "$system"
+    ROOT=$tree recipe_step operator amd64 "$work"
+    cp -al "$system"/{base,runtime} "$work"
+    ROOT=$tree recipe_step train amd64 "$work"
+    ROOT=$tree recipe_step pack amd64 "$work" "docker.io/local/valkey-operator:$LAST_RELEASE"
+    mv "$tree/deploy" "$work"
+    rm -rf "${work:?}"/{base,runtime,libraries,operator,checkout}
+    chmod 755 "$work"
+    mv -T "$work" "$(released_image_folder)"
+}
+
 ensure_system_layers() {
     local work
     if [ ! -d "$1" ]; then

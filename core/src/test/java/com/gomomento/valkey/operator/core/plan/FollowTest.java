@@ -50,6 +50,26 @@ class FollowTest {
                 .containsExactly(scene.node(0, 0).name, heir.name);
     }
 
+    /** Found by the simulator: the replacement of the dead primary waited for an owner, and the new epochs waited for the replacement. */
+    @Test
+    void aNewPodInTheShardDoesNotHoldUpTheNewEpochs() {
+        Scene scene = Scene.active(2, 1);
+        SceneNode dead = scene.node(1, 0);
+        SceneNode heir = scene.node(1, 1);
+        MemberBelief earlier = dead.line();
+        heir.succeeds(dead, dead.epoch - 1);
+        dead.vanished();
+        scene.node(0, 0).delusions.put(dead.id, Optional.of(earlier));
+        scene.add(1, 2).met = true;
+        scene.planAndRemember();
+
+        scene.now = Scene.NOW.plusSeconds(20);
+
+        assertThat(actions(scene.plan(), ValkeyAction.BumpEpoch.class))
+                .extracting(ValkeyAction.BumpEpoch::node)
+                .contains(heir.name);
+    }
+
     /**
      * Found by the simulator: a primary was cut off, the others elected a replica, that one died, and the first came back. Who
      * had followed the elected one was told to copy what the first had from before.

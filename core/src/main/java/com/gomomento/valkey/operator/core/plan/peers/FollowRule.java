@@ -101,11 +101,20 @@ public final class FollowRule implements Rule {
                         .filter(heir -> shard.members().stream()
                                 .allMatch(mate -> mate.is(heir)
                                         || (mate.lost() && mate.ended())
-                                        || (mate.live() && mate.follows().equals(heir.nodeId()))))
+                                        || (mate.live() && mate.follows().equals(heir.nodeId()))
+                                        || isNewcomer(mate, situation)))
                         .filter(heir -> situation.live().stream()
                                 .noneMatch(other ->
                                         !other.is(heir) && other.slots().intersects(heir.slots())))
                         .findFirst());
+    }
+
+    /** A new pod is told whom to follow only once its shard has an owner, so it can't be waited for. */
+    private static boolean isNewcomer(Member member, Situation situation) {
+        return member.live()
+                && member.follows().isEmpty()
+                && member.slots().isEmpty()
+                && situation.believedSlots(member.liveId()).isEmpty();
     }
 
     /** True if some view gives slots that a member serves to a node that is gone. */

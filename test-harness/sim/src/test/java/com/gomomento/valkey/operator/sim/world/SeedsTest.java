@@ -96,12 +96,15 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    /** In both, the user gave up a refill, and an open server got the slots while the status still had the refill. */
+    /**
+     * In the first two, the user gave up a refill, and an open server got the slots while the status still had the refill. In 990200096,
+     * a replica took over with too low an epoch, and a new pod in its shard held up the cure.
+     */
     @Test
     @Tag("long")
     @Tag("regression")
     void noSeedWithBackupsThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(880000032, 880000088), Scenarios::drawBackups))
+        assertThat(failures(LongStream.of(880000032, 880000088, 990200096), Scenarios::drawBackups))
                 .isEmpty();
     }
 

@@ -168,7 +168,11 @@ public final class PodTemplate {
         container.put("args", args(member));
         container.put(
                 "env",
-                Stream.concat(Stream.of(CopyGuard.variable("POD_IP", "status.podIP")), CopyGuard.VARIABLES.stream())
+                Stream.of(
+                                List.of(CopyGuard.variable("POD_IP", "status.podIP")),
+                                CopyGuard.VARIABLES,
+                                Allocator.VARIABLES)
+                        .flatMap(List::stream)
                         .toList());
         container.put(
                 "ports",

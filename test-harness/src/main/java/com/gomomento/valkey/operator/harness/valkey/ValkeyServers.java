@@ -39,6 +39,7 @@ public final class ValkeyServers implements AutoCloseable {
     private final Credentials credentials = new Credentials(secret("operator"), secret("replication"));
     private final List<AclUser> users = new ArrayList<>();
     private final List<String> directives = new ArrayList<>();
+    private final List<String> launcher = new ArrayList<>(List.of("env"));
     private ClusterMode mode = ClusterMode.CLUSTER;
     private final List<ValkeyServer> started = new ArrayList<>();
     private final Thread atExit = new Thread(this::endAll, "end-valkey-servers");
@@ -70,6 +71,12 @@ public final class ValkeyServers implements AutoCloseable {
     /** A line of {@code valkey.conf}, on servers that are started from now on. */
     public ValkeyServers with(String directive) {
         directives.add(directive);
+        return this;
+    }
+
+    /** An environment variable, on servers that are started from now on. */
+    public ValkeyServers withVariable(String name, String value) {
+        launcher.add(name + "=" + value);
         return this;
     }
 
@@ -123,7 +130,9 @@ public final class ValkeyServers implements AutoCloseable {
             Files.writeString(own.resolve("users.acl"), access.users());
             Files.writeString(own.resolve("replication.conf"), access.replication());
             Files.write(own.resolve("valkey.conf"), configuration(own, ip));
-            return new ValkeyServer(new NodeName(name), ip, own, release.server(), credentials);
+            List<String> program =
+                    Stream.concat(launcher.stream(), release.server().stream()).toList();
+            return new ValkeyServer(new NodeName(name), ip, own, program, credentials);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

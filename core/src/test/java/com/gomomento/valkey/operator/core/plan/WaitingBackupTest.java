@@ -70,7 +70,8 @@ class WaitingBackupTest {
         refusedBeforeAnUpdate(false);
         world.details = DeclarationDetails.NONE;
 
-        assertThat(created(world.step())).hasSize(1);
+        // The first step stores the spec without a store.
+        assertThat(created(world.steps(2))).hasSize(1);
     }
 
     @Test

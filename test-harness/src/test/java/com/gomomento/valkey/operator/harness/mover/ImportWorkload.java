@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Reply;
@@ -48,6 +49,7 @@ final class ImportWorkload implements AutoCloseable {
     private static final Pattern PLACEHOLDER = Pattern.compile("@.|#|%|~~?");
 
     private final ImportSide source;
+    private final ClusterMode mode;
     private final List<String> templates;
     private final Random random;
     private final Set<String> succeeded = ConcurrentHashMap.newKeySet();
@@ -56,6 +58,12 @@ final class ImportWorkload implements AutoCloseable {
 
     /** @param forValkey9 with field TTLs and other databases */
     ImportWorkload(ImportSide source, long seed, boolean forValkey9) {
+        this(source, seed, forValkey9, source.isCluster() ? ClusterMode.CLUSTER : ClusterMode.STANDALONE);
+    }
+
+    /** For a source whose mode does not show, because it has one shard. */
+    ImportWorkload(ImportSide source, long seed, boolean forValkey9, ClusterMode mode) {
+        this.mode = mode;
         // A blocking command times out only at a server's next tick.
         source.callAll("CONFIG", "SET", "hz", "300");
         this.source = source.another();
@@ -105,7 +113,7 @@ final class ImportWorkload implements AutoCloseable {
     private void step(String template) throws IOException {
         // Keys are left alone after a while, so that later writes don't hide a wrong result.
         long round = done.get() / 150;
-        String tag = source.isCluster() ? "{" + round + "}" : round + ":";
+        String tag = mode == ClusterMode.CLUSTER ? "{" + round + "}" : round + ":";
         char type = TYPES.charAt(random.nextInt(TYPES.length()));
         String line = PLACEHOLDER.matcher(template).replaceAll(found -> switch (found.group()) {
             case "#" -> Integer.toString(random.nextInt(10));

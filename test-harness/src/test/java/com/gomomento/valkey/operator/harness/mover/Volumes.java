@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
@@ -44,6 +45,7 @@ final class Volumes implements AutoCloseable {
     private final Path scratch;
     private final Release release;
     private final ClusterMode mode;
+    private Path users = Path.of("");
 
     Volumes(Path scratch, Release release, ClusterMode mode, String... directives) {
         this.scratch = scratch;
@@ -52,11 +54,14 @@ final class Volumes implements AutoCloseable {
         if (mode == ClusterMode.STANDALONE) {
             servers.standalone();
         }
-        List<String> words = VolumeDirectives.arguments(Storage.Fsync.ALWAYS);
-        for (int i = 0; i < words.size(); i += 2) {
-            servers.with(words.get(i).substring(2) + " " + words.get(i + 1));
-        }
+        with(VolumeDirectives.arguments(Storage.Fsync.ALWAYS));
         List.of(directives).forEach(servers::with);
+    }
+
+    private void with(List<String> arguments) {
+        for (int i = 0; i < arguments.size(); i += 2) {
+            servers.with(arguments.get(i).substring(2) + " " + arguments.get(i + 1));
+        }
     }
 
     /** Starts a server on a new volume. */
@@ -82,6 +87,10 @@ final class Volumes implements AutoCloseable {
         folders.put(server, folder);
         await("the end of loading", () -> info(server).is("loading", "0"));
         processes.add(process(server));
+        if (folders.size() == 1) {
+            users = Path.of(
+                    server.call("CONFIG", "GET", "aclfile").lines().toList().getLast());
+        }
         return server;
     }
 
@@ -111,14 +120,17 @@ final class Volumes implements AutoCloseable {
         return Reading.parse(run("read", server)).orElseThrow();
     }
 
-    /** Prepares the volume of a killed server, and starts another on it. */
+    /** Prepares the volume of a killed server, and starts another on it, which ends at a command that fails. */
     ValkeyServer restart(ValkeyServer killed, Position position, List<OpenSlot> open, SlotSet foreign)
             throws IOException {
         Reading reading = read(killed);
         Start start = new Start(
                 "volume", reading.stamp(), reading.writtenAt(), reading.tornBytes(), position, 100, open, foreign);
         Path file = Files.writeString(scratch.resolve("start"), start.text());
-        run("prepare", killed, file.toString(), mode.name());
+        Path forLoad = scratch.resolve("load.acl");
+        run("prepare", killed, file.toString(), mode.name(), users.toString(), forLoad.toString());
+        servers.with("aclfile " + forLoad);
+        with(LoadDirectives.arguments(false));
         return startOn(folder(killed));
     }
 

@@ -65,7 +65,10 @@ public final class FinalCheck {
         NodeReport now = valkey.recheck(List.of(target.get())).getOrDefault(delete.name(), new NodeReport.NotAsked());
         if (!(last instanceof NodeReport.Reachable before)) {
             boolean silent = last.hung() ? now.hung() : !(now instanceof NodeReport.Reachable);
-            return silent ? Optional.empty() : Optional.of(new ActionResult.AlreadyDone());
+            // Waiting for a silent server takes seconds, in which the others may have ended.
+            return silent && othersHaveData(delete.name(), observation, targets, valkey)
+                    ? Optional.empty()
+                    : Optional.of(new ActionResult.AlreadyDone());
         }
         if (!(now instanceof NodeReport.Reachable there)) {
             return Optional.of(new ActionResult.Rejected("its server answered a moment ago and does not any more"));

@@ -153,6 +153,31 @@ class FinalCheckTest {
         assertThat(refusal(HUNG, SILENT)).contains(new ActionResult.AlreadyDone());
     }
 
+    @Test
+    void aServerThatHangsStaysIfItsPrimaryEndsWhileTheOperatorWaitsForIt() {
+        NodeName owner = new NodeName("cache-00002");
+        Observation before = new Observation(
+                view(new TreeMap<>(Map.of(NAME, record(NAME), owner, record(owner)))),
+                new TreeMap<>(Map.of(NAME, HUNG, owner, owning(SlotSet.of(7)))));
+        SortedMap<NodeName, ValkeyPort.Target> both = targets();
+        both.put(owner, new ValkeyPort.Target(owner, "10.0.0.2", 6379, SecretText.of("password")));
+        ValkeyPort servers = new ValkeyPort() {
+            @Override
+            public SortedMap<NodeName, NodeReport> observe(List<Target> targets) {
+                asked.addAll(targets);
+                boolean waited = asked.stream().anyMatch(target -> target.name().equals(NAME));
+                return new TreeMap<>(Map.of(NAME, HUNG, owner, waited ? SILENT : owning(SlotSet.of(7))));
+            }
+
+            @Override
+            public List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions) {
+                throw new AssertionError("nothing is to be done");
+            }
+        };
+
+        assertThat(FinalCheck.refusal(DELETE, before, both, servers)).contains(new ActionResult.AlreadyDone());
+    }
+
     /**
      * Found by the simulator: writes to Kubernetes took ten seconds, and meanwhile the primary died that had the data of a
      * server which had hung.

@@ -57,7 +57,7 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
                         .map(memory -> List.of(Amount.fixed(memory)))
                         .orElseGet(() -> amounts(
                                 List.of(new Amount("128Mi", most)),
-                                List.of(most, "256Mi"),
+                                List.of(most, "256Mi", "128Mi", "96Mi"),
                                 task.serverSize().map(Resources::memory))));
     }
 

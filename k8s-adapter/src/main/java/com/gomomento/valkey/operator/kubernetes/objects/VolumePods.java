@@ -32,19 +32,9 @@ public final class VolumePods {
 
     private static final String LOAD_DIR = "/etc/valkey/load";
     private static final String USERS_FOR_LOAD = LOAD_DIR + "/" + Names.USERS_KEY;
-    private static final String MEMORY = "128Mi";
 
-    /** With less, the start of the program alone would keep a shard down for many seconds. */
-    private static final String LEAST_CPU = "250m";
-
-    /**
-     * The resources of a reader, in the order in which they are tried. A shard stays down without its reader, so a ResourceQuota or a
-     * LimitRange must not be able to refuse all of them. With the last, the LimitRange chooses.
-     */
-    public static final List<Map<String, Object>> READER_RESOURCES = List.of(
-            Map.of("requests", Map.of("cpu", "100m", "memory", MEMORY), "limits", Map.of("cpu", "1", "memory", MEMORY)),
-            PodTemplate.resources("100m", MEMORY),
-            Map.of());
+    /** The least with which the program is tested. A JVM needs most of it for itself. */
+    private static final String LEAST_MEMORY = "96Mi";
 
     private VolumePods() {}
 
@@ -93,7 +83,7 @@ public final class VolumePods {
 
     /**
      * It has the server's resources, which the scheduler reserves anyway and which every LimitRange of the namespace allows. So the pod
-     * also keeps its QoS class.
+     * also keeps its QoS class. A quota would count more for the whole life of the pod, and leave too little for the other servers.
      */
     private static Map<String, Object> preparer(CreateMember member, String image) {
         Resources server = member.spec().server().resources();
@@ -105,7 +95,7 @@ public final class VolumePods {
                         member.spec().reach().mode().name(),
                         ServerConfig.ACCESS_DIR + "/" + Names.USERS_KEY,
                         USERS_FOR_LOAD),
-                PodTemplate.resources(atLeast(LEAST_CPU, server.cpu()), atLeast(MEMORY, server.memory())),
+                PodTemplate.resources(server.cpu(), atLeast(LEAST_MEMORY, server.memory())),
                 List.of(
                         Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR),
                         Map.of("name", START, "mountPath", START_DIR, "readOnly", true),
@@ -124,7 +114,7 @@ public final class VolumePods {
     /**
      * Returns the pod that reads a volume.
      *
-     * @param resources one of {@link #READER_RESOURCES}
+     * @param resources from {@link PodSizes}
      * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
      */
     public static Map<String, Object> reader(

@@ -48,6 +48,13 @@ class PodSizesTest {
     }
 
     @Test
+    void besideTinyServersTheMoverFirstTriesWhatItNeeds() {
+        PodSizes sizes = mover(new Resources("100m", "64Mi", 64L << 20), MoverResources.NONE);
+
+        assertThat(tries(sizes, "memory")).containsSubsequence("100m..2 96Mi..96Mi", "100m..2 64Mi..64Mi");
+    }
+
+    @Test
     void whatTheUserHasSetStays() {
         MoverResources asked = new MoverResources(Optional.empty(), Optional.of("1Gi"));
 

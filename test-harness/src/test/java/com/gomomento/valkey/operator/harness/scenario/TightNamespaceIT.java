@@ -51,16 +51,9 @@ class TightNamespaceIT {
             // The API server takes up policies once a second.
             Patience.pause(Duration.ofSeconds(3));
             Backups backups = new Backups(scenario);
-            Claims shop = Claims.create(
-                    scenario,
-                    scenario.plainConfig(),
-                    1,
-                    0,
-                    Map.of(
-                            "backup", Map.of("store", backups.s3(s3), "onShardLoss", "Restore"),
-                            "podLabels", Map.of("team", "shop"),
-                            "livenessProbe", Map.of(),
-                            "priorityClassName", scenario.namespace()));
+            String config = scenario.plainConfig();
+            Map<String, Object> backup = Map.of("store", backups.s3(s3), "onShardLoss", "Restore");
+            Claims shop = Claims.create(scenario, config, 1, 0, meetingPolicies(scenario, "backup", backup));
             ValkeyClusterHandle cluster = shop.cluster();
             shop.settled();
             Canaries canaries = cluster.writeCanaries();
@@ -68,7 +61,15 @@ class TightNamespaceIT {
 
             aRollingUpdateWaitsForABackupThatWaits(shop, backups, folder);
 
+            shop.killAll();
+            shop.settled();
+            canaries.assertAll();
+            assertThat(shop.condition("DataLost")).isEmpty();
+            // A quota counts an init container for the whole life of its pod.
             Pod last = cluster.member(0, true);
+            assertThat(last.getSpec().getInitContainers().getFirst().getResources())
+                    .isEqualTo(last.getSpec().getContainers().getFirst().getResources());
+
             kubectl(scenario, "delete", "pvc", Claims.of(last).orElseThrow(), "--wait=false");
             scenario.faults().kill(last);
             Patience.until(LIMIT, "the refill", () -> shop.condition("DataLost").contains("backup before-the-update"));
@@ -79,6 +80,7 @@ class TightNamespaceIT {
                         .isEqualTo(document(0));
             }
 
+            anImportFits(config, scenario, folder);
             aMoverHasTheResourcesThatAreSet(cluster, backups, folder);
         } finally {
             scenario.bench().kubectl().run("delete", "-f", rules);
@@ -110,12 +112,39 @@ class TightNamespaceIT {
                 .isAfterOrEqualTo(Instant.parse(backups.status("before-the-update", "takenAt")));
     }
 
+    private static void anImportFits(String config, Scenario scenario, Path folder) throws IOException {
+        roomFor(3, scenario, folder);
+        Map<String, Object> source = Map.of(
+                "address",
+                "shop." + scenario.namespace() + ".svc.cluster.local:6379",
+                "cutOver",
+                true,
+                "pauseSeconds",
+                10);
+        ValkeyClusterHandle copy = scenario.handle("copy")
+                .create(Backups.spec(config, 1, 0, meetingPolicies(scenario, "bootstrap", Map.of("import", source))));
+        scenario.check(copy).settled(LIMIT);
+        copy.canaries().assertAll();
+    }
+
+    private static Map<String, Object> meetingPolicies(Scenario scenario, String field, Object value) {
+        return Map.of(
+                field,
+                value,
+                "podLabels",
+                Map.of("team", "shop"),
+                "livenessProbe",
+                Map.of(),
+                "priorityClassName",
+                scenario.namespace());
+    }
+
     private static void aMoverHasTheResourcesThatAreSet(ValkeyClusterHandle cluster, Backups backups, Path folder)
             throws IOException {
         cluster.patch(Map.of("mover", Map.of("resources", Map.of("cpu", "700m", "memory", "200Mi"))));
         backups.ask("larger", "shop");
         backups.await("larger", "message", "limits.cpu=700m");
-        roomFor(8, backups.scenario(), folder);
+        roomFor(9, backups.scenario(), folder);
         Pod mover = Patience.untilFound(LIMIT, "the mover", () -> backups.mover("shop-backup"));
         assertThat(mover.getSpec().getContainers().getFirst().getResources().getLimits())
                 .isEqualTo(Map.of("cpu", new Quantity("700m"), "memory", new Quantity("200Mi")));

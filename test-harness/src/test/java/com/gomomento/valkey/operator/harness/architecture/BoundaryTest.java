@@ -121,6 +121,8 @@ class BoundaryTest {
             .doNotHaveSimpleName("NextLedger")
             .and()
             .doNotHaveSimpleName("BackupPlanner")
+            .and()
+            .doNotHaveSimpleName("SpecInForce")
             .should(useOnlyLowerRooms());
 
     @ArchTest

@@ -1,18 +1,17 @@
-package com.gomomento.valkey.operator.core.plan;
+package com.gomomento.valkey.operator.core.plan.server;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.observe.Observation;
-import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
-import com.gomomento.valkey.operator.core.plan.server.MemoryRisk;
-import com.gomomento.valkey.operator.core.plan.server.ModuleDrops;
+import com.gomomento.valkey.operator.core.plan.AccessFile;
+import com.gomomento.valkey.operator.core.plan.Reason;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds why the written spec can't be used, as far as that is known before any rule has run. */
-final class InputFaults {
+public final class InputFaults {
 
     /** More would not fit into a condition if each had a value of the greatest length. */
     private static final int MOST_FAULTS = 20;
@@ -24,7 +23,7 @@ final class InputFaults {
      *
      * @param before the last usable spec, unless pods have failed with it
      */
-    static Optional<String> all(
+    public static Optional<String> all(
             ClusterDeclaration declaration,
             Resolution resolution,
             Observation observation,
@@ -44,12 +43,12 @@ final class InputFaults {
     }
 
     /** True if a server has refused a rule of the users. AccessRule reports that. */
-    static boolean areUsersRefused(Observation observation) {
+    public static boolean areUsersRefused(Observation observation) {
         return observation.access().reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT);
     }
 
     /** Like {@link #all}, before users and certificates were judged. */
-    static Optional<String> ofSpec(
+    public static Optional<String> ofSpec(
             ClusterDeclaration declaration,
             Resolution resolution,
             Observation observation,

@@ -11,7 +11,7 @@ RELEASED=(25bd4fb 6594c212 5df8ce65)
 JAPICMP=0.24.2
 MODULES=(core logging valkey-adapter k8s-adapter operator-app test-harness/sim)
 BASE=com.gomomento.valkey.operator
-# The jar with the classifier "fixtures" holds this package's MadeUpCluster. In the released commits, the scenes that it needs are there, too.
+# The jar with the classifier "fixtures" holds this package's MadeUpCluster. The released commits are compiled with the scenes that it needs.
 FIXTURES=${BASE//.//}/core/plan
 PAGE=docs/dev/EMBEDDING.md
 KEPT=$CACHE/api
@@ -61,7 +61,7 @@ build_released() {
         die "commit $commit is not in this clone; get the whole history with git fetch --unshallow"
     step "Build $commit"
     mkdir -p "$tree/classes"
-    git -C "$ROOT" archive "$commit" "${MODULES[@]/%//src/main/java}" "core/src/test/java/$FIXTURES" | tar -x -C "$tree"
+    git -C "$ROOT" archive "$commit" "${MODULES[@]/%//src/main/java}" core/src/test/java | tar -x -C "$tree"
     find "$tree" -name '*.java' \( -path '*/src/main/*' -o -name MadeUpCluster.java -o -name Scene.java -o -name SceneNode.java \) \
         -printf '"%p"\n' >"$tree/sources"
     "$JAVA_HOME/bin/javac" "${BRIEF[@]/#/-J}" -proc:none -nowarn -g:none -cp "$(libraries)" -d "$tree/classes" "@$tree/sources" \

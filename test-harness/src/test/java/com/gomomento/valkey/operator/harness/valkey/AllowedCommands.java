@@ -16,7 +16,7 @@ import java.util.TreeSet;
  */
 record AllowedCommands(SortedSet<String> withKeys, SortedSet<String> withoutKeys) {
 
-    /** Asks the server. The user must have all keys and channels wherever it has any, so that only the command counts. */
+    /** Asks the server. The user must have all keys wherever it has any, so that only the command counts. */
     static AllowedCommands of(ValkeyServer server, String user) {
         AllowedCommands allowed = new AllowedCommands(new TreeSet<>(), new TreeSet<>());
         try (RespConnection tester = server.connect(ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD)) {
@@ -41,9 +41,11 @@ record AllowedCommands(SortedSet<String> withKeys, SortedSet<String> withoutKeys
         trial.addAll(parts);
         trial.addAll(Collections.nCopies(words - parts.size(), "1"));
         String answer = tester.call(trial.toArray(String[]::new));
-        if (!answer.equals("OK")) {
+        // A server checks channels only for a command that the user may run.
+        boolean allowed = answer.equals("OK") || answer.endsWith("to access the '1' channel");
+        if (!allowed) {
             assertThat(answer).as("why %s is refused", name).endsWith("to run the '" + name + "' command");
         }
-        return answer.equals("OK");
+        return allowed;
     }
 }

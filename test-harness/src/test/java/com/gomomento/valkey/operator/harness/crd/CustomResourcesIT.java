@@ -10,20 +10,28 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SharedConfig;
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Exporter;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerModule;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ExternalAddress;
 import com.gomomento.valkey.operator.core.plan.StatusDetails;
+import com.gomomento.valkey.operator.kubernetes.resource.CustomObject;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
@@ -118,13 +126,22 @@ class CustomResourcesIT {
     @Test
     void keepsEveryFieldOfAClustersStatus() {
         withObject(ValkeyKind.CLUSTER, Map.of("configRef", "none"), cluster -> {
-            Map<String, Object> status =
-                    ResourceEncoder.clusterStatus(STATUS, CustomResourceApi.customObject(cluster), NOW);
+            CustomObject object = CustomResourceApi.customObject(cluster);
+            ClusterStatus whole = STATUS.withSpecInForce(Optional.of(new StoredSpec(
+                    ((Decoded.Usable<ClusterDeclaration>) ResourceDecoder.cluster(object)).value(),
+                    new ServerSpec(
+                            "valkey/valkey:9.1.0",
+                            ServerVersion.parse("9.1.0"),
+                            new Resources("1", "1Gi", 1L << 30),
+                            new TreeMap<>(Map.of("databases", "3"))),
+                    ZoneSpread.REQUIRED,
+                    Optional.of(Fingerprint.of("files")))));
+            Map<String, Object> status = ResourceEncoder.clusterStatus(whole, object, NOW);
 
             GenericKubernetesResource stored = api.mergeStatus(cluster, ValkeyKind.CLUSTER, status);
 
             assertThat(ResourceDecoder.clusterStatus(CustomResourceApi.customObject(stored)))
-                    .contains(STATUS);
+                    .contains(whole);
             // A null removes the field, and a cluster has a restore or an import.
             assertThat(status.remove("import")).isNull();
             assertThat(json(stored).path("status"))

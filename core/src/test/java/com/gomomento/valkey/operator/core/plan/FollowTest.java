@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -29,6 +30,36 @@ class FollowTest {
 
         scene.now = Scene.NOW.plusSeconds(20);
         assertThat(only(scene.plan(), ValkeyAction.BumpEpoch.class).node()).isEqualTo(lead.name);
+    }
+
+    /** Found by the simulator: a replica that knew three of five primaries was elected by two, and erased its primary's writes. */
+    @Test
+    void aNewPodFollowsOnlyWhenItHasHeardFromEveryPrimary() {
+        Scene scene = Scene.active(5, 0);
+        scene.replicas = 1;
+        SceneNode newcomer = scene.add(0, 1);
+        newcomer.met = true;
+        SceneNode voter = scene.node(3, 0);
+        SlotSet slots = voter.slots;
+        voter.slots = SlotSet.EMPTY;
+        MemberBelief onlyFromGossip = voter.line();
+        voter.hangs = true;
+        MemberBelief givenUp = voter.line();
+        voter.hangs = false;
+        voter.slots = slots;
+
+        newcomer.delusions.put(voter.id, Optional.of(onlyFromGossip));
+        Plan plan = scene.plan();
+        assertThat(actions(plan, ValkeyAction.Replicate.class)).isEmpty();
+        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("has heard from all primaries"));
+
+        newcomer.delusions.put(voter.id, Optional.of(givenUp));
+        assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node())
+                .as("a primary that the pod can't reach does not keep the shard without a replica")
+                .isEqualTo(newcomer.name);
+
+        newcomer.delusions.clear();
+        assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node()).isEqualTo(newcomer.name);
     }
 
     /** Found by the simulator: the successor had the same config epoch, and no greater one to take. */

@@ -2,6 +2,9 @@ package com.gomomento.valkey.operator.core.plan.peers;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.Beliefs;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -14,6 +17,7 @@ import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,16 +26,19 @@ import java.util.Optional;
  * <p>Action: make it follow. If peers don't believe the new roles or owners, raise config epochs.
  *
  * <p>Evidence: the lead says that it serves the shard, or no view gives the shard slots. All views that still get gossip know
- * both nodes. The member does not have the last copy of another shard.
+ * both nodes. With four or more primaries, the member has heard from each. It does not have the last copy of another shard.
  *
  * <p>Guard: the node owns no slot and knows the primary.
  *
- * <p>Invariants: S3.
+ * <p>Invariants: S3, S5.
  */
 public final class FollowRule implements Rule {
 
     /** Gossip has reached all nodes long before this time is over. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /** A replica needs at least two votes, whichever primaries it knows. Among so few, that is always a majority. */
+    private static final int ALWAYS_SAFE_VOTERS = 3;
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -133,10 +140,35 @@ public final class FollowRule implements Rule {
         if (!knownToAll(member.liveId(), situation)) {
             return Optional.of("all pods know " + member.name());
         }
+        if (lacksVoter(member, lead, situation)) {
+            return Optional.of(member.name() + " has heard from all primaries");
+        }
         return ShardMemory.obstacle(member, lead, situation)
                 .or(() -> lead.ownsSlots() && CopyRoom.isLacking(lead, situation)
                         ? Optional.of(lead.name() + " has the memory for a full sync")
                         : Optional.empty());
+    }
+
+    /**
+     * True if a new pod has yet to hear which slots some primary has. A replica counts its votes against the primaries that it has heard
+     * from, so a minority could elect it behind a cut, and it would erase the writes of its own primary afterwards.
+     *
+     * <p>The wait ends within the node time-out, because by then each primary has answered the pod or is suspected by it.
+     */
+    private static boolean lacksVoter(Member member, Member lead, Situation situation) {
+        Beliefs view = member.answer().orElseThrow().view();
+        List<MemberBelief> voters = Succession.voters(lead);
+        return member.follows().isEmpty()
+                && voters.size() > ALWAYS_SAFE_VOTERS
+                && voters.stream()
+                        .filter(voter -> voter.health() == Health.OK && voter.linkUp())
+                        .filter(voter -> situation
+                                .standing(voter.id())
+                                .filter(owner -> !owner.live() || !owner.slots().isEmpty())
+                                .isPresent())
+                        .anyMatch(voter -> view.of(voter.id())
+                                .map(line -> line.slots().isEmpty() && line.health() == Health.OK)
+                                .orElse(true));
     }
 
     private static boolean knownToAll(NodeId id, Situation situation) {

@@ -157,6 +157,15 @@ class ReconcileLoopTest extends StepFixture {
                         + NAME + ", error=no answer, it may have been done: time-out}");
     }
 
+    @Test
+    void aTakeoverWithoutAnAnswerStillHasTheLineThatUsersAlertOn() {
+        ofActions = new ActionResult.Unknown("time-out");
+
+        step(only(new ValkeyAction.Failover(NAME, ME, PRIMARY, ValkeyAction.Failover.Mode.TAKEOVER)), Ledger.EMPTY);
+
+        assertThat(told).hasSize(2).first().asString().startsWith("INFO no quorum — issued TAKEOVER on replica");
+    }
+
     /** What a deleted cluster of the same name has left is gone in a moment; a quota stays. */
     @Test
     void aRefusalIsTriedAgainSoonAndThenEveryTenSeconds() {

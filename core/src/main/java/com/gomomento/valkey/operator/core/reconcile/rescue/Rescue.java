@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
@@ -129,7 +128,7 @@ final class Rescue implements FailoverPort.HangUp {
     private void order(ValkeyAction.Failover failover) {
         orderedAt = context.now();
         // Any other result shows at the next look.
-        if (port.elect(context.target(failover.node()), failover) instanceof ActionResult.Applied) {
+        if (ActionJournal.wasIssued(port.elect(context.target(failover.node()), failover))) {
             context.journal()
                     .record(ActionJournal.ofFailover(
                             context.key(), failover, "primary has ended, issued FAILOVER FORCE on replica"));

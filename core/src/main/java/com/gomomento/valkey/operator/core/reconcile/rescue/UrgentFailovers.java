@@ -131,10 +131,8 @@ public final class UrgentFailovers {
     private void order(ValkeyAction.Failover failover, String why) {
         ActionResult result =
                 context.valkey().execute(context.targets(), List.of(failover)).getFirst();
-        if (result instanceof ActionResult.Applied) {
+        if (ActionJournal.wasIssued(result)) {
             context.journal().record(ActionJournal.ofFailover(context.key(), failover, why));
-        }
-        if (result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown) {
             given.put(failover.key(), context.now().plus(ELECTION));
         }
     }

@@ -241,6 +241,14 @@ public final class ActionJournal {
         return ofFailover(key, failover, message);
     }
 
+    /**
+     * True if a failover with this result gets its line. A replica syncs its new role to disk before it answers, so the answer may come too
+     * late. Users alert on these lines, and must not miss a failover for that reason.
+     */
+    public static boolean wasIssued(ActionResult result) {
+        return result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown;
+    }
+
     /** Returns the line for a failover that has a reason of its own. */
     public static Journal.Entry ofFailover(ClusterKey key, ValkeyAction.Failover failover, String message) {
         return of(

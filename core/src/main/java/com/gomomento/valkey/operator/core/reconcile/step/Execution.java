@@ -131,7 +131,12 @@ public final class Execution {
                         "reason",
                         reason);
             case ActionResult.Rejected(String reason) -> warn(action, reason);
-            case ActionResult.Unknown(String reason) -> warn(action, "no answer, it may have been done: " + reason);
+            case ActionResult.Unknown(String reason) -> {
+                if (action instanceof ValkeyAction.Failover) {
+                    ActionJournal.entry(context.key(), action).ifPresent(context.journal()::record);
+                }
+                warn(action, "no answer, it may have been done: " + reason);
+            }
         }
     }
 

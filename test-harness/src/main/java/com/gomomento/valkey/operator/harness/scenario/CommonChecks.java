@@ -229,7 +229,7 @@ public final class CommonChecks {
         return problems;
     }
 
-    /** Resource versions of the cluster and of all that it owns. A pod's own is left out: kubelet writes there. */
+    /** Resource versions of the cluster and of all that it owns. Those of pods and budgets are left out, because Kubernetes writes their status. */
     private SortedMap<String, String> owned() {
         String namespace = cluster.namespace();
         List<HasMetadata> all = new ArrayList<>();
@@ -241,13 +241,12 @@ public final class CommonChecks {
         all.addAll(client.services().inNamespace(namespace).list().getItems());
         all.addAll(client.configMaps().inNamespace(namespace).list().getItems());
         all.addAll(client.secrets().inNamespace(namespace).list().getItems());
-        all.addAll(client.policy()
-                .v1()
-                .podDisruptionBudget()
-                .inNamespace(namespace)
-                .list()
-                .getItems());
         SortedMap<String, String> versions = new TreeMap<>();
+        client.policy().v1().podDisruptionBudget().inNamespace(namespace).list().getItems().stream()
+                .map(HasMetadata::getMetadata)
+                .forEach(budget -> versions.put(
+                        "PodDisruptionBudget/" + budget.getName(),
+                        budget.getUid() + budget.getGeneration() + budget.getLabels() + budget.getAnnotations()));
         all.forEach(object -> versions.put(
                 object.getKind() + "/" + object.getMetadata().getName(),
                 object.getMetadata().getResourceVersion()));

@@ -186,7 +186,8 @@ class ActionsIT extends SharedBed {
 
         assertThat(cluster.run(mark)).isEqualTo(new Applied());
         assertThat(cluster.pod(member).labels()).containsEntry("valkey.gomomento.com/role", "primary");
-        assertThat(cluster.run(mark)).isEqualTo(new AlreadyDone());
+        // The scheduler and the kubelet write to the pod too, and a version that they have raised reads as Applied.
+        TestCluster.eventually("a repeated mark to change nothing", () -> cluster.run(mark) instanceof AlreadyDone);
 
         Pod marked = pod.get();
         assertThat(marked.getMetadata().getAnnotations())

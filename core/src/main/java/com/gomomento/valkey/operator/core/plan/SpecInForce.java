@@ -84,8 +84,8 @@ public final class SpecInForce {
             Optional<ClusterStatus> published,
             Ledger ledger) {
         Optional<StoredSpec> stored = stored(published);
-        Optional<String> fault = InputFaults.all(written, resolution, observation, proven(written, stored, ledger));
         Optional<ClusterSpec> earlier = earlier(written, stored, ledger);
+        Optional<String> fault = InputFaults.all(written, resolution, observation, proven(earlier, ledger));
         if (resolution instanceof Resolution.Resolved(ClusterSpec spec)
                 && fault.isEmpty()
                 && !hasRefusedUsers(written, spec, earlier, observation)) {
@@ -130,7 +130,8 @@ public final class SpecInForce {
         return stored.isPresent()
                 && !(resolution instanceof Resolution.Resolved(ClusterSpec spec)
                         && stored.get().equals(StoredSpec.of(written, spec)))
-                && InputFaults.ofSpec(written, resolution, observation, proven(written, stored, ledger))
+                && InputFaults.ofSpec(
+                                written, resolution, observation, proven(earlier(written, stored, ledger), ledger))
                         .isPresent();
     }
 
@@ -163,9 +164,8 @@ public final class SpecInForce {
                 && known.endpoint().equals(stored.endpoint());
     }
 
-    private static Optional<ClusterSpec> proven(
-            ClusterDeclaration written, Optional<StoredSpec> stored, Ledger ledger) {
-        return ledger.doubt().isPresent() ? Optional.empty() : earlier(written, stored, ledger);
+    private static Optional<ClusterSpec> proven(Optional<ClusterSpec> earlier, Ledger ledger) {
+        return earlier.filter(_ -> ledger.doubt().isEmpty());
     }
 
     /**

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.backup.Schedule;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
@@ -51,6 +52,14 @@ final class BackupScene {
     BackupScene(Scene scene) {
         this.scene = scene;
         this.published = scene.input().published();
+    }
+
+    /** Returns a cluster of two shards that has served, and whose servers are all new and empty. */
+    static Scene afterTotalLoss() {
+        Scene scene = Scene.of(2, 0).withFreshNodes();
+        scene.formed = true;
+        scene.published = Optional.of(ClusterState.UPDATING);
+        return scene;
     }
 
     void ask(Optional<Schedule> schedule, BackupSpec.Retention retention, BackupSpec.OnShardLoss onLoss) {

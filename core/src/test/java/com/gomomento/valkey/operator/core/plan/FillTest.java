@@ -72,9 +72,7 @@ class FillTest {
 
     @Test
     void lostSlotsWithoutABackupComeBackEmptyAndSaySo() {
-        Scene lost = Scene.of(2, 0).withFreshNodes();
-        lost.formed = true;
-        lost.published = Optional.of(ClusterState.UPDATING);
+        Scene lost = BackupScene.afterTotalLoss();
         BackupScene world = new BackupScene(lost);
         world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.RESTORE);
         assertThat(world.step().actions()).noneMatch(ValkeyAction.ClaimSlots.class::isInstance);
@@ -166,9 +164,7 @@ class FillTest {
     /** A user who went back to Restore would otherwise get old keys into slots to which clients have written. */
     @Test
     void aRefillThatTheUserGivesUpEndsBeforeAnOpenServerGetsItsSlots() {
-        Scene lost = Scene.of(2, 0).withFreshNodes();
-        lost.formed = true;
-        lost.published = Optional.of(ClusterState.UPDATING);
+        Scene lost = BackupScene.afterTotalLoss();
         BackupScene world = new BackupScene(lost);
         world.usersAreInForce = false;
         world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.WAIT);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -19,9 +18,7 @@ class RoomForRefillTest {
 
     @Test
     void theSuccessorThatCannotStartGoesAndDoesNotComeBack() {
-        Scene empty = Scene.of(2, 0).withFreshNodes();
-        empty.formed = true;
-        empty.published = Optional.of(ClusterState.UPDATING);
+        Scene empty = BackupScene.afterTotalLoss();
         BackupScene world = new BackupScene(empty);
         world.ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, BackupSpec.OnShardLoss.RESTORE);
         world.add(

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Reads and writes {@code status.specInForce}. It has a copy of the spec as the API server had it, and the same decoder reads both. So
@@ -92,26 +91,25 @@ final class StoredSpecFields {
      * @param current the ValkeyCluster as it is now. If it does not have the spec of the plan any more, the field stays as it is.
      */
     static Optional<List<Map<String, Object>>> json(ClusterStatus status, CustomObject current) {
-        return status.details()
-                .specInForce()
-                .flatMap(wanted -> Stream.concat(Stream.of(wanted), read(current).stream())
-                        .flatMap(stored -> texts(current)
-                                .map(spec -> json(stored, spec, status))
-                                .filter(json ->
-                                        readOne(current, Fields.root(json)).equals(Optional.of(stored))))
-                        .findFirst()
-                        .map(List::of));
+        Optional<StoredSpec> wanted = status.details().specInForce();
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        Fields root = Fields.root(current.content());
+        return copy(wanted.get(), root.object("spec"), status, current)
+                .or(() -> read(current).map(stored -> {
+                    Fields text =
+                            root.object("status").objects(FIELD).getFirst().object("spec");
+                    return copy(wanted.get(), text, status, current).orElseGet(() -> json(stored, text, status));
+                }))
+                .map(List::of);
     }
 
-    /** Returns the specs that there are to copy: the written one, and the one that is stored already. */
-    private static Stream<Fields> texts(CustomObject cluster) {
-        Fields root = Fields.root(cluster.content());
-        return Stream.concat(
-                Stream.of(root.object("spec")),
-                read(cluster)
-                        .map(_ ->
-                                root.object("status").objects(FIELD).getFirst().object("spec"))
-                        .stream());
+    /** Returns the field with this text of a spec, if it then reads as {@code wanted}. */
+    private static Optional<Map<String, Object>> copy(
+            StoredSpec wanted, Fields text, ClusterStatus status, CustomObject current) {
+        return Optional.of(json(wanted, text, status))
+                .filter(json -> readOne(current, Fields.root(json)).equals(Optional.of(wanted)));
     }
 
     private static Map<String, Object> json(StoredSpec stored, Fields spec, ClusterStatus status) {

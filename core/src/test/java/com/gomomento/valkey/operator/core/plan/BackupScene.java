@@ -68,7 +68,11 @@ final class BackupScene {
 
     /** Lets the API server refuse an action for the time being. */
     void refuse(String key, int times) {
-        Ledger.Refusal refusal = new Ledger.Refusal("exceeded quota: pods", true, times, scene.now.plusSeconds(10));
+        refuse(key, times, "exceeded quota: pods");
+    }
+
+    void refuse(String key, int times, String words) {
+        Ledger.Refusal refusal = new Ledger.Refusal(words, true, times, scene.now.plusSeconds(10));
         scene.ledger = scene.ledger.withResults(new TreeMap<>(Map.of(key, refusal)), Map.of(), Map.of());
     }
 

@@ -102,6 +102,21 @@ class WaitingBackupTest {
         assertThat(status().failures()).isOne();
     }
 
+    @Test
+    void aMoverKeepsItsPlaceIfTheQuotaLacksRoomForAClaim() {
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+        world.steps(3);
+        world.refuse(
+                KubernetesAction.CreateMember.key(world.scene.node(0, 1).name),
+                1,
+                "exceeded quota: team, requested: persistentvolumeclaims=1");
+
+        world.steps(10);
+
+        assertThat(world.movers).hasSize(1);
+        assertThat(status().failures()).isZero();
+    }
+
     private void refusedBeforeAnUpdate(boolean scheduled) {
         world.scheduled = scheduled;
         world.refuse(START, 1);

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.rule.Quotas;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 
@@ -30,7 +31,7 @@ final class QuotaRoom {
     }
 
     private static boolean isRecent(Ledger.Refusal refusal, Situation situation) {
-        return refusal.reason().contains("exceeded quota")
+        return Quotas.lackRoomForPod(refusal)
                 && refusal.times() <= MOST_TRIES
                 && refusal.retryAt().plus(RETRIED_WITHIN).isAfter(situation.now());
     }

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Quotas;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -17,7 +18,7 @@ final class RoomForRefill {
         boolean refused = Filling.of(situation)
                 .filter(fill -> fill.lost().isPresent() && fill.needsMover())
                 .map(fill -> situation.ledger().refusals().get(BackupAction.Start.key(fill.user())))
-                .filter(refusal -> refusal.reason().contains("exceeded quota"))
+                .filter(Quotas::lackRoomForPod)
                 .isPresent();
         if (!refused) {
             return;

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.Quotas;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -45,10 +46,6 @@ final class StartRoom {
 
     /** So many refusals in a row take 7 s. */
     private static final int REFUSALS = 4;
-
-    /** How the API server words the refusal of a ResourceQuota, apart from one for claims. */
-    private static final Pattern QUOTA =
-            Pattern.compile("exceeded quota(?!.*(persistentvolumeclaims|requests\\.storage))");
 
     /** How the scheduler says that other pods are in the way. */
     private static final Pattern CROWDED = Pattern.compile("Insufficient|Too many pods|anti-affinity|max volume count");
@@ -106,7 +103,7 @@ final class StartRoom {
 
     /** True if a quota that also counts ended pods refuses the start, and the shard can be decided without this reading. */
     static boolean mustDropReading(Candidate candidate, Outage outage, Promotions promotions, Situation situation) {
-        return refusals(outage, situation).anyMatch(refusal -> refusal.reason().contains("count/pods"))
+        return refusals(outage, situation).anyMatch(Quotas::countEndedPods)
                 && outage.best().filter(best -> !best.equals(candidate)).isPresent()
                 && !promotions.mayBeNewer(
                         new Candidate(candidate.volume(), Optional.empty(), VolumeNotes.position(candidate.volume())),
@@ -193,7 +190,7 @@ final class StartRoom {
             return awaited.stream().flatMap(this::lacksToRead);
         }
         return outage.best().stream()
-                .filter(_ -> refusals(outage, situation).anyMatch(StartRoom::isOfQuota))
+                .filter(_ -> refusals(outage, situation).anyMatch(Quotas::lackRoomForPod))
                 .map(best -> new Lack(
                         best.volume(),
                         Optional.empty(),
@@ -208,12 +205,8 @@ final class StartRoom {
         }
         String key = new VolumeAction.Read(volume, situation.spec().placement()).key();
         return Stream.ofNullable(situation.ledger().refusals().get(key))
-                .filter(StartRoom::isOfQuota)
+                .filter(Quotas::lackRoomForPod)
                 .map(refusal -> new Lack(volume, Optional.empty(), refusal.times() >= REFUSALS));
-    }
-
-    private static boolean isOfQuota(Ledger.Refusal refusal) {
-        return QUOTA.matcher(refusal.reason()).find();
     }
 
     private Stream<Lack> crowded(Volume volume, String words, Instant since) {

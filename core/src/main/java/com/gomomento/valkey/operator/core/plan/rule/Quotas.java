@@ -1,0 +1,23 @@
+package com.gomomento.valkey.operator.core.plan.rule;
+
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import java.util.regex.Pattern;
+
+/** Recognizes the refusals of a ResourceQuota, which the API server tells only in words. */
+public final class Quotas {
+
+    private static final Pattern OF_POD =
+            Pattern.compile("exceeded quota(?!.*(persistentvolumeclaims|requests\\.storage))");
+
+    private Quotas() {}
+
+    /** True if a quota has refused a pod. The refusal of a claim does not count, because deleting a pod makes no room for a claim. */
+    public static boolean lackRoomForPod(Ledger.Refusal refusal) {
+        return OF_POD.matcher(refusal.reason()).find();
+    }
+
+    /** True if the quota that has refused a pod also counts pods that have ended. */
+    public static boolean countEndedPods(Ledger.Refusal refusal) {
+        return refusal.reason().contains("count/pods");
+    }
+}

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
@@ -81,9 +80,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** Returns the command that accepts a partial load. */
     private String offer(String price) {
-        ClusterKey cluster = situation.declaration().key();
-        return "to go on " + price + ": kubectl annotate --overwrite -n " + cluster.namespace() + " valkeycluster/"
-                + cluster.name() + " " + ACCEPT + "=" + volume.name();
+        return Skips.offer(price, situation.declaration().key(), ACCEPT, volume.name());
     }
 
     /** True if the server has skipped commands without the user's word, as one that an earlier release has started does. */

@@ -73,7 +73,12 @@ final class Skips {
                 .map(Volume::name)
                 .collect(Collectors.joining(","));
         // Only a changed value counts as a new wish.
+        return offer(price, cluster, ANNOTATION, next + (next.equals(value) ? "," : ""));
+    }
+
+    /** Returns what it costs to go on, and the command that sets an annotation of the ValkeyCluster for that. */
+    static String offer(String price, ClusterKey cluster, String annotation, String value) {
         return "to go on " + price + ": kubectl annotate --overwrite -n " + cluster.namespace() + " valkeycluster/"
-                + cluster.name() + " " + ANNOTATION + "=" + next + (next.equals(value) ? "," : "");
+                + cluster.name() + " " + annotation + "=" + value;
     }
 }

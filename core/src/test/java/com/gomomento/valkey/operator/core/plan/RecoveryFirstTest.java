@@ -5,9 +5,12 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -21,6 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neither the operator's own pods nor an unfinished change keep a shard from starting on its volume. */
 class RecoveryFirstTest {
@@ -204,6 +209,45 @@ class RecoveryFirstTest {
                         Optional.empty()));
 
         assertThat(created(world.step()).spec().server().image()).isEqualTo("docker.io/valkey/valkey:9.1.99");
+
+        Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
+        scene.rotation = Optional.of(new Rotation(scene.credentials, next));
+        assertThat(created(world.stepAfter(1)).spec().server().image())
+                .as("a rotation does not seal the changed note")
+                .isEqualTo("docker.io/valkey/valkey:9.1.99");
+    }
+
+    /** Without a running server, a rotation waits for nothing. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLastServerOutlastsARotationOfThePasswords(boolean firstSeenAfterTheSwitch) {
+        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
+        scene.rotation = Optional.of(new Rotation(scene.credentials, next));
+        if (firstSeenAfterTheSwitch) {
+            scene.credentials = next;
+        }
+        world.step();
+        scene.credentials = next;
+        scene.rotation = Optional.empty();
+
+        assertThat(imageAfter(failing)).isEqualTo(primary.image);
+    }
+
+    @Test
+    void theLastServerIsUnknownOnceThePasswordsAreLost() {
+        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        scene.credentials = new Credentials(SecretText.of("new-operator-pw"), SecretText.of("new-repl-pw"));
+
+        assertThat(imageAfter(failing)).endsWith(":9.1.99");
+    }
+
+    @Test
+    void theLastServerStartsAlthoughItsValkeyImageWasDeleted() {
+        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        scene.unusable = Optional.of("there is no ValkeyImage of that name");
+
+        assertThat(imageAfter(failing)).isEqualTo(primary.image);
     }
 
     @Test
@@ -225,6 +269,13 @@ class RecoveryFirstTest {
         scene.version = "9.1.99";
         world.kill(scene.nodes);
         return created(world.step());
+    }
+
+    /** Returns the image of the pod that follows one which does not start. */
+    private String imageAfter(SceneNode failing) {
+        world.stepAfter(15);
+        scene.nodes.remove(failing);
+        return created(world.step()).spec().server().image();
     }
 
     /** The pods stay as they were made, whatever becomes of the spec. */

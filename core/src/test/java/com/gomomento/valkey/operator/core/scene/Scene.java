@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.scene;
 
+import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.AclUser;
@@ -81,6 +82,8 @@ public final class Scene {
     public OptionalInt budget = OptionalInt.empty();
 
     public Optional<String> unusable = Optional.empty();
+    public Credentials credentials = CREDENTIALS;
+    public Optional<Rotation> rotation = Optional.empty();
     public final Map<String, Machine> machines = new HashMap<>();
     public Ledger ledger = Ledger.EMPTY;
     public Instant now = NOW;
@@ -176,7 +179,7 @@ public final class Scene {
     }
 
     public AclFile accessFile() {
-        return AccessFile.render(List.of(), CREDENTIALS);
+        return AccessFile.render(List.of(), credentials);
     }
 
     public ClusterDeclaration declaration() {
@@ -214,10 +217,12 @@ public final class Scene {
                         pods,
                         true,
                         Optional.of(ServerConfig.file()),
-                        Optional.of(CREDENTIALS),
+                        Optional.of(credentials),
                         true,
                         Optional.of(accessFile()),
-                        budget.isPresent() ? budget : OptionalInt.of(shards * (1 + replicas) - Math.min(1, replicas)))
+                        budget.isPresent() ? budget : OptionalInt.of(shards * (1 + replicas) - Math.min(1, replicas)),
+                        rotation,
+                        Optional.empty())
                 : new KubernetesView(
                         records,
                         pods,

@@ -2,9 +2,6 @@ package com.gomomento.valkey.operator.core.plan.config;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
-import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.model.ServerSpec;
-import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -195,20 +192,9 @@ public final class UnprovenSpec {
     }
 
     private static Optional<ClusterSpec> running(Member member, Situation situation) {
-        ClusterSpec wish = situation.spec();
         PodView pod = member.pod().orElseThrow();
-        Optional<ServerVersion> version = member.version();
-        Optional<Directives> directives = situation
-                .inputs()
-                .directives()
-                .written(member)
-                .filter(written -> written.doubtful().isEmpty());
-        Optional<Resources> resources = ServerConfig.resources(pod);
-        if (version.isEmpty() || directives.isEmpty() || resources.isEmpty()) {
-            return Optional.empty();
-        }
-        ClusterSpec spec = wish.withServer(new ServerSpec(
-                pod.image(), version.get(), resources.get(), directives.get().values()));
-        return AsMade.of(pod, spec);
+        return AsMade.server(
+                        pod, member.version(), situation.inputs().directives().written(member))
+                .flatMap(server -> AsMade.of(pod, situation.spec().withServer(server)));
     }
 }

@@ -1,9 +1,13 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,6 +16,19 @@ import java.util.stream.Stream;
 public final class AsMade {
 
     private AsMade() {}
+
+    /** Returns what the server of a pod runs with; empty if a part is unknown, or a directive is in doubt. */
+    public static Optional<ServerSpec> server(
+            PodView pod, Optional<ServerVersion> version, Optional<Directives> directives) {
+        Optional<Resources> resources = ServerConfig.resources(pod);
+        if (version.isEmpty() || resources.isEmpty()) {
+            return Optional.empty();
+        }
+        return directives
+                .filter(written -> written.doubtful().isEmpty())
+                .map(written -> new ServerSpec(pod.image(), version.get(), resources.get(), written.values())
+                        .withExporter(ServerConfig.exporter(pod)));
+    }
 
     /**
      * Returns {@code spec} with the exporter and placement of the pod. The placement is the spec's own, or the one that the pod notes.

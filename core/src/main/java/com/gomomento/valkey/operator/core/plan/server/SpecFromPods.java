@@ -4,9 +4,7 @@ import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Endpoint;
-import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
-import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -59,13 +57,13 @@ public final class SpecFromPods {
     }
 
     private static Optional<ClusterSpec> of(PodView pod, ClusterDeclaration declaration, Observation observation) {
-        Optional<Resources> resources = ServerConfig.resources(pod);
-        Optional<Directives> directives = Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES))
-                .map(Directives::read)
-                .filter(written -> written.doubtful().isEmpty());
-        if (resources.isEmpty()
-                || directives.isEmpty()
-                || !(observation.report(pod.name()) instanceof NodeReport.Reachable answer)) {
+        Optional<ServerSpec> server = AsMade.server(
+                pod,
+                observation.report(pod.name()) instanceof NodeReport.Reachable answer
+                        ? Member.version(answer.version())
+                        : Optional.empty(),
+                Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES)).map(Directives::read));
+        if (server.isEmpty()) {
             return Optional.empty();
         }
         Collection<Member> members = Members.of(observation).values();
@@ -78,11 +76,7 @@ public final class SpecFromPods {
                 declaration.generation(),
                 shards(members),
                 replicas(members),
-                new ServerSpec(
-                        pod.image(),
-                        ServerVersion.parse(answer.version()),
-                        resources.get(),
-                        directives.get().values()),
+                server.get(),
                 declaration.placement(ZoneSpread.BEST_EFFORT),
                 List.of(),
                 podAnnotations,

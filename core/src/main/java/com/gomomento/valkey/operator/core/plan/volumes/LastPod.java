@@ -3,16 +3,18 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
-import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.server.AsMade;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -20,6 +22,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a volume notes about the last pod that used it. A change of the spec may be unfinished when a shard ends, and then no pod is left
@@ -46,11 +49,24 @@ final class LastPod {
             placementText(member, situation).ifPresent(text -> notes.put(PLACEMENT, text.isEmpty() ? ANYWHERE : text));
         });
         if (member.live() && !Outage.isStarting(member, situation)) {
-            serverText(member, situation)
-                    .flatMap(text -> seal(text, situation).map(seal -> seal + "\n" + text))
-                    .ifPresent(text -> notes.put(SERVER, text));
+            AsMade.server(
+                            member.pod().orElseThrow(),
+                            member.version(),
+                            situation.inputs().directives().written(member))
+                    .ifPresent(server -> notes.putAll(sealed(text(server), situation)));
         }
         return notes;
+    }
+
+    /** Returns the note of the last server with the seal of the next password, while the operator's passwords are rotated. */
+    static Map<String, String> resealed(Volume volume, Situation situation) {
+        return situation
+                .cluster()
+                .kubernetes()
+                .rotation()
+                .flatMap(_ -> unsealed(volume, situation))
+                .map(text -> sealed(text, situation))
+                .orElse(Map.of());
     }
 
     /** A pod on an old volume may have the wider placement of {@link StartPlacement}, which must not grow with each start. */
@@ -84,10 +100,8 @@ final class LastPod {
 
     /** Returns image, resources and directives of the last server that was a member; empty unless this cluster has noted them. */
     static Optional<ServerSpec> server(Volume volume, Situation situation) {
-        return text(volume, SERVER)
-                .map(text -> text.split("\n", 2))
-                .filter(parts -> parts.length == 2 && seal(parts[1], situation).equals(Optional.of(parts[0])))
-                .map(parts -> parts[1].split("\n", SERVER_FIELDS))
+        return unsealed(volume, situation)
+                .map(text -> text.split("\n", SERVER_FIELDS))
                 .map(fields -> new ServerSpec(
                                 fields[0],
                                 ServerVersion.parse(fields[1]),
@@ -97,38 +111,51 @@ final class LastPod {
                         .withExporter(ExporterNote.parse(fields[6])));
     }
 
-    private static Optional<String> serverText(Member member, Situation situation) {
-        PodView pod = member.pod().orElseThrow();
-        Optional<ServerVersion> version = member.version();
-        Optional<Resources> resources = ServerConfig.resources(pod);
-        return situation
-                .inputs()
-                .directives()
-                .written(member)
-                .filter(written -> written.doubtful().isEmpty() && version.isPresent() && resources.isPresent())
-                .map(written -> String.join(
-                        "\n",
-                        pod.image(),
-                        version.orElseThrow().toString(),
-                        resources.orElseThrow().cpu(),
-                        resources.orElseThrow().memory(),
-                        Long.toString(resources.orElseThrow().memoryBytes()),
-                        Integer.toString(resources.orElseThrow().dataPercent()),
-                        ServerConfig.exporter(pod).map(ExporterNote::text).orElse(""),
-                        written.text()));
+    private static String text(ServerSpec server) {
+        Resources resources = server.resources();
+        return String.join(
+                "\n",
+                server.image(),
+                server.version().toString(),
+                resources.cpu(),
+                resources.memory(),
+                Long.toString(resources.memoryBytes()),
+                Integer.toString(resources.dataPercent()),
+                server.exporter().map(ExporterNote::text).orElse(""),
+                Directives.of(server.directives()).text());
+    }
+
+    /** Returns the note of the last server; none while the operator's password is unknown. */
+    private static Map<String, String> sealed(String text, Situation situation) {
+        return passwords(situation)
+                .findFirst()
+                .map(password -> Map.of(SERVER, seal(text, password, situation) + "\n" + text))
+                .orElse(Map.of());
+    }
+
+    private static Optional<String> unsealed(Volume volume, Situation situation) {
+        return text(volume, SERVER)
+                .map(text -> text.split("\n", 2))
+                .filter(parts -> parts.length == 2
+                        && passwords(situation)
+                                .anyMatch(password ->
+                                        seal(parts[1], password, situation).equals(parts[0])))
+                .map(parts -> parts[1]);
+    }
+
+    /** Returns the operator's passwords, first the one that outlasts a rotation. */
+    private static Stream<SecretText> passwords(Situation situation) {
+        KubernetesView view = situation.cluster().kubernetes();
+        return Stream.concat(
+                        view.rotation().stream().flatMap(both -> Stream.of(both.next(), both.previous())),
+                        view.credentials().stream())
+                .map(Credentials::operator);
     }
 
     /** The note names an image. Without a seal, the right to annotate a claim would be enough to have any image run. */
-    private static Optional<String> seal(String text, Situation situation) {
-        return situation
-                .cluster()
-                .kubernetes()
-                .credentials()
-                .map(credentials -> Fingerprint.of(
-                                text,
-                                situation.declaration().uid(),
-                                credentials.operator().reveal())
-                        .hex());
+    private static String seal(String text, SecretText password, Situation situation) {
+        return Fingerprint.of(text, situation.declaration().uid(), password.reveal())
+                .hex();
     }
 
     private static Optional<String> text(Volume volume, String annotation) {

@@ -61,7 +61,7 @@ public final class VolumeNotesRule implements Rule {
     }
 
     private static SortedMap<String, String> seen(Volume volume, Situation situation, Draft draft) {
-        SortedMap<String, String> notes = new TreeMap<>();
+        SortedMap<String, String> notes = new TreeMap<>(LastPod.resealed(volume, situation));
         Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
         user.ifPresent(member -> {
             notes.put(VolumeNotes.MEMBER, member.name().value());

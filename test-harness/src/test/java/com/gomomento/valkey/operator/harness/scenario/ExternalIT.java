@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,6 +115,39 @@ class ExternalIT {
     }
 
     @Test
+    void aNewPrimaryTakesThePortOfAReplicaIfTheServiceCannotGrow(Scenario scenario) {
+        int firstPort = 30_040;
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
+        spec.put("acl", List.of(Door.TESTER.binding(scenario.fullRole(), "*")));
+        spec.put("external", Map.of("domain", DOMAIN, "firstPort", firstPort, "service", Map.of("type", "NodePort")));
+        ValkeyClusterHandle cluster =
+                scenario.handle("shop").through(Door.TESTER).create(spec);
+        awaitPorts(scenario, cluster);
+        Kubectl kubectl = scenario.bench().kubectl();
+        String taken = "--node-port=" + (firstPort + 3);
+        kubectl.run("-n", scenario.namespace(), "create", "service", "nodeport", "web", "--tcp=80", taken);
+        cluster.patch(Map.of("replicasPerShard", 2));
+        Patience.until(
+                LIMIT,
+                "three pods in sync, and a port for two of them",
+                () -> new Backups(scenario).status(cluster, "ready").equals("3/3")
+                        && withoutPort(scenario, cluster).size() == 1);
+        Pod heir = withoutPort(scenario, cluster).getFirst();
+
+        assertThat(ask(heir.getStatus().getPodIP(), 6379, "CLUSTER", "FAILOVER").text())
+                .isEqualTo("OK");
+
+        Patience.until(LIMIT, "a port for the new primary and for one replica", () -> {
+            List<Pod> without = withoutPort(scenario, cluster);
+            return cluster.view(heir).self().slotCount() > 0
+                    && without.size() == 1
+                    && cluster.view(without.getFirst()).self().slotCount() == 0;
+        });
+        kubectl.run("-n", scenario.namespace(), "delete", "service", "web");
+        awaitPorts(scenario, cluster);
+    }
+
+    @Test
     void isRefusedOnValkey8(Scenario scenario) {
         Map<String, Object> spec =
                 new HashMap<>(Manifests.cluster(scenario.config("old", scenario.image("8.1.1"), Map.of()), 1, 0));
@@ -128,17 +162,25 @@ class ExternalIT {
     /** Waits until each pod is announced with its name, and with a port of the Service that leads to it. */
     private static void awaitPorts(Scenario scenario, ValkeyClusterHandle cluster) {
         scenario.check(cluster).settled(LIMIT);
+        Patience.until(
+                LIMIT,
+                "a port for each pod",
+                () -> withoutPort(scenario, cluster).isEmpty());
+    }
+
+    /** Returns the pods that are not announced with a port of the Service that leads to them. */
+    private static List<Pod> withoutPort(Scenario scenario, ValkeyClusterHandle cluster) {
         String address = service(scenario).orElseThrow().getSpec().getClusterIP();
-        Patience.until(LIMIT, "a port for each pod", () -> {
-            Map<String, Long> ports = announced(cluster);
-            return cluster.livePods().stream().allMatch(pod -> {
-                Long port = ports.get(pod.getMetadata().getName() + "." + DOMAIN);
-                return port != null
-                        && ask(address, port, "CLUSTER", "MYID")
-                                .text()
-                                .equals(cluster.view(pod).id());
-            });
-        });
+        Map<String, Long> ports = announced(cluster);
+        return cluster.livePods().stream()
+                .filter(pod -> {
+                    Long port = ports.get(pod.getMetadata().getName() + "." + DOMAIN);
+                    return port == null
+                            || !ask(address, port, "CLUSTER", "MYID")
+                                    .text()
+                                    .equals(cluster.view(pod).id());
+                })
+                .toList();
     }
 
     /** Returns the port for each host in {@code CLUSTER SLOTS}. */

@@ -2,28 +2,32 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/**
- * All Kubernetes nodes lose their power, and their disks lose what was not synced. The power fails again during the recovery, and then
- * one node stays away. Each step takes long, so four clusters go through them together.
- */
+/** All Kubernetes nodes lose their power, and their disks lose what was not synced. */
 @ScenarioTest
 @DisturbsKubernetes
 class PowerCutIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
+    /** The power fails again during the recovery, and then one node stays away. Each step takes long, so four clusters go through them together. */
     @Test
     void whatWasSyncedOutlivesTwoPowerCuts(Scenario scenario) throws IOException, InterruptedException {
         ValkeyClusterHandle pair = pairAwayFromOperator(scenario);
@@ -76,6 +80,47 @@ class PowerCutIT {
         scenario.check(pair).settled(LIMIT);
         assertThat(call(pair, "GET", "since")).isEqualTo(new Reply.Text("skipped"));
         ofPair.assertAll();
+    }
+
+    @Test
+    void anInvalidClusterComesBackWithItsData(Scenario scenario, @TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        TlsFiles files = Authority.root(folder)
+                .issue("shop." + scenario.namespace() + ".svc.cluster.local", Duration.ofDays(365));
+        scenario.secret("shop-tls", files.data(""));
+        Door tester = Door.TESTER.over(Authority.trusting(files.authorities()));
+        Map<String, Object> spec = spec(scenario.plainConfig(), 1, 1, "Always");
+        spec.put("tls", Map.of("secretRef", "shop-tls"));
+        spec.put("acl", List.of(tester.binding(scenario.fullRole(), "*")));
+        ValkeyClusterHandle shop = scenario.handle("shop").through(tester).create(spec);
+        Claims claims = new Claims(scenario, shop);
+        claims.active();
+        ApplicationData data = new ApplicationData(shop).write();
+        Set<String> pods = shop.podNames();
+
+        scenario.secret("shop-tls", Map.of("tls.crt", "rubbish"));
+        shop.awaitInvalid("tls.crt is not valid PEM", LIMIT);
+        scenario.delete(ValkeyKind.CONFIG, scenario.plainConfig());
+        scenario.delete(ValkeyKind.IMAGE, scenario.image(Scenario.SERVER_VERSION));
+        shop.awaitInvalid("there is no ValkeyConfig", LIMIT);
+        Machines machines = scenario.bench().machines();
+        try {
+            machines.killAll();
+            scenario.history().note("all nodes have lost their power");
+        } finally {
+            machines.startAll();
+        }
+
+        claims.awaitGone(pods);
+        Patience.until(
+                LIMIT,
+                "both pods to be back",
+                () -> new Backups(scenario).status(shop, "ready").equals("2/2")
+                        && shop.livePods().size() == 2);
+        data.assertAll();
+        assertThat(shop.view().state()).isEqualTo("Invalid");
+        assertThat(claims.condition("StartedFromVolume")).isNotEmpty();
+        assertThat(claims.condition("DataLost")).isEmpty();
     }
 
     /** Kubernetes would move the operator off a node that stays away only after minutes. */

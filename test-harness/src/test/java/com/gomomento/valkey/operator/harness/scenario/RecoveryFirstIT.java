@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A shard with volumes ends in the middle of a change, and comes back without a person. */
+/** A shard ends in the middle of a change or in a full quota, and comes back from its volume or a backup without a person. */
 @ScenarioTest
 class RecoveryFirstIT {
 
@@ -81,6 +81,56 @@ class RecoveryFirstIT {
         awaitStart(claims);
         canaries.assertAll();
         assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
+    @Test
+    @LeavesOperatorAlone
+    void aReplicaOfAnotherShardGivesUpItsQuota(Scenario scenario) {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 2, 1, Map.of());
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        String otherPrimary = shop.member(1, true).getMetadata().getName();
+        String otherReplica = shop.member(1, false).getMetadata().getName();
+
+        scenario.faults().limitPods(2);
+        scenario.faults().killTogether(List.of(shop.member(0, true), shop.member(0, false)));
+        claims.awaitGone(Set.of(otherReplica));
+        awaitStart(claims);
+
+        canaries.assertAll();
+        scenario.faults().limitPods(5);
+        claims.settled();
+        canaries.assertAll();
+        assertThat(shop.podNames()).contains(otherPrimary);
+        assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
+    @Test
+    @LeavesOperatorAlone
+    void aRefillGetsTheQuotaOfAStalledUpdate(Scenario scenario) {
+        Backups backups = new Backups(scenario);
+        Map<String, Object> backup = Map.of("store", backups.volume(), "onShardLoss", "Restore");
+        ValkeyClusterHandle shop =
+                scenario.handle("shop").create(Backups.spec(scenario.plainConfig(), 2, 0, Map.of("backup", backup)));
+        scenario.check(shop).settled(LIMIT);
+        Canaries canaries = shop.writeCanaries();
+        backups.take("before", shop);
+        Set<String> pods = shop.podNames();
+
+        shop.patch(Map.of("placement", Map.of("zones", List.of("zone-z"))));
+        shop.awaitMessage("cannot be scheduled", LIMIT);
+        Pod stalled = shop.pods().stream()
+                .filter(pod -> !pods.contains(pod.getMetadata().getName()))
+                .findFirst()
+                .orElseThrow();
+        scenario.faults().limitPods(3);
+        scenario.faults().kill(shop.member(1 - ValkeyClusterHandle.shardOf(stalled), true));
+        Patience.until(
+                LIMIT, "the refill", () -> backups.status(shop, "restore.state").equals("Completed"));
+
+        Patience.untilNone(LIMIT, "the lost slots to be open", () -> canaries.problems(_ -> true));
+        assertThat(backups.condition(shop, "DataLost")).contains("backup before");
     }
 
     @Test

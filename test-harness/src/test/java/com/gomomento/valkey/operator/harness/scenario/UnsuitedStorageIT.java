@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.logs.GuestOperator;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
@@ -16,12 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** The status tells of storage that runs out or leaves disks behind, before the first pod on it is replaced. */
 @ScenarioTest
-@LeavesOperatorAlone
 class UnsuitedStorageIT {
 
     private static final Duration LIMIT = Claims.LIMIT;
 
     @Test
+    @LeavesOperatorAlone
     void volumesMadeByHandAndRetainedDisksAreTold(Scenario scenario) throws IOException {
         Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 0, Map.of());
         ValkeyClusterHandle shop = claims.cluster();
@@ -60,6 +61,33 @@ class UnsuitedStorageIT {
         } finally {
             client.resource(retaining).delete();
             client.resource(byHand).delete();
+        }
+    }
+
+    @Test
+    @DisturbsOperator
+    void anOperatorThatMayNotReadStorageClassesRunsClustersWithVolumes(Scenario scenario) {
+        scenario.bench().operator().killAndHold();
+        try (GuestOperator guest = GuestOperator.start(
+                scenario,
+                "guest",
+                rules -> rules.stream()
+                        .filter(rule -> !rule.getResources().contains("storageclasses"))
+                        .toList(),
+                Map.of("RUST_LOG", "info"))) {
+            guest.awaitRunning();
+            Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 0, Map.of());
+            claims.settled();
+            Canaries canaries = claims.cluster().writeCanaries();
+
+            claims.killAll();
+            claims.settled();
+
+            canaries.assertAll();
+            assertThat(claims.condition("NeedsAttention")).isEmpty();
+            assertThat(guest.printed()).noneMatch(line -> line.text().contains("\"ERROR\""));
+        } finally {
+            scenario.bench().operator().scale(1);
         }
     }
 

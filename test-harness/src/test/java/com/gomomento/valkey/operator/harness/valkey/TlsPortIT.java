@@ -6,7 +6,10 @@ import com.gomomento.valkey.operator.core.access.Examination;
 import com.gomomento.valkey.operator.core.access.ServedCertificate;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.InternalUsers;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots.Method;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
@@ -81,6 +84,42 @@ class TlsPortIT extends RealServers {
         assertThat(port.observe(own).toString()).contains("HUNG");
         server.kill();
         assertThat(port.observe(own).toString()).contains("REFUSED");
+    }
+
+    @Test
+    void aMoveKeyByKeyWaitsForTheLockOfAnotherOperator() throws IOException {
+        // Only the test uses this port.
+        int plain = 6380;
+        List<ValkeyServer> members = servers.with("port " + plain).start(Release.V8_1, 2);
+        ValkeyServer from = members.getFirst();
+        ValkeyServer to = members.getLast();
+        TestCluster cluster = new TestCluster(port, members);
+        members.forEach(member -> cluster.targets()
+                .put(member.name(), target(member, HOST, files.authorities()).getFirst()));
+        cluster.form(2);
+        // The slot of the hash tag {b}.
+        SlotSet slot = SlotSet.of(3300);
+        try (RespConnection source = new RespConnection(from.ip(), plain);
+                RespConnection target = new RespConnection(to.ip(), plain);
+                RespConnection otherOperator = new RespConnection(to.ip(), plain)) {
+            List.of(source, target)
+                    .forEach(client -> client.call("AUTH", ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD));
+            source.call("SET", "order:{b}", "paid");
+            otherOperator.call(
+                    "AUTH",
+                    InternalUsers.OPERATOR,
+                    servers.credentials().operator().reveal());
+            otherOperator.call("SUBSCRIBE", InternalUsers.MOVE_CHANNEL);
+
+            rejected(cluster.run(cluster.moving(from, to, slot, Method.KEY_BY_KEY)), "is not over yet");
+            assertThat(source.call("GET", "order:{b}")).isEqualTo("paid");
+
+            // The other operator never lets go, so its lock has to expire.
+            cluster.move(from, to, slot, Method.KEY_BY_KEY);
+            assertThat(target.call("GET", "order:{b}")).isEqualTo("paid");
+            assertThat(List.of(source, target))
+                    .allMatch(client -> client.call("PUBSUB", "CHANNELS").isEmpty(), "no lock is left");
+        }
     }
 
     @ParameterizedTest

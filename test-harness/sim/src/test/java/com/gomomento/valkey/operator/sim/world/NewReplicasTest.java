@@ -34,7 +34,7 @@ class NewReplicasTest {
                         .flatMap(result -> result.violation().stream()
                                 .map(found -> "seed " + result.scenario().seed() + ": " + found.getMessage())))
                 .isEmpty();
-        assertThat(results).allMatch(result -> result.looks().get(Cut.NAME) == 1);
+        assertThat(results).allMatch(result -> result.looks().getOrDefault(Cut.NAME, 0L) == 1);
     }
 
     private static Course.Result run(long seed) {

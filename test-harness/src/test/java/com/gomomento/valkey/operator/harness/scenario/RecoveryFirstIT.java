@@ -134,6 +134,67 @@ class RecoveryFirstIT {
     }
 
     @Test
+    @LeavesOperatorAlone
+    void anUpdateThatStallsAfterTheLossGivesItsQuotaToTheMover(Scenario scenario) {
+        Backups backups = new Backups(scenario);
+        Map<String, Object> backup = Map.of("store", backups.volume(), "onShardLoss", "Wait");
+        ValkeyClusterHandle shop =
+                scenario.handle("shop").create(Backups.spec(scenario.plainConfig(), 1, 0, Map.of("backup", backup)));
+        scenario.check(shop).settled(LIMIT);
+        Canaries canaries = shop.writeCanaries();
+        backups.take("before", shop);
+        scenario.faults().kill(shop.member(0, true));
+        Patience.until(
+                LIMIT,
+                "the slots to have an owner",
+                () -> shop.view().slotsAssigned() == 16_384
+                        && shop.view().message().contains("onShardLoss is Wait"));
+        shop.patch(Map.of("placement", Map.of("zones", List.of("zone-z"))));
+        shop.awaitMessage("cannot be scheduled", Duration.ofSeconds(40));
+        scenario.faults().limitPods(2);
+
+        shop.patch(Map.of("backup", Map.of("onShardLoss", "Restore")));
+
+        Patience.until(
+                LIMIT, "the refill", () -> backups.status(shop, "restore.state").equals("Completed"));
+        Patience.untilNone(LIMIT, "the lost slots to be open", () -> canaries.problems(_ -> true));
+        assertThat(scenario.requests())
+                .as("the quota has refused the mover")
+                .anyMatch(request -> request.name().equals("shop-restore") && request.code() == 403);
+    }
+
+    @Test
+    @LeavesOperatorAlone
+    void thePasswordsAreRotatedWhileAShardNeedsItsLastServer(Scenario scenario) {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 0, Map.of());
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod only = shop.member(0, true);
+        ServerView.Login before = shop.operatorLogin();
+        // The quota keeps the shard down until the rotation is over.
+        scenario.faults().limitPods(0);
+        shop.patch(Map.of("configRef", scenario.config("mistyped", scenario.image("9.1.99"), Map.of())));
+        shop.awaitMessage("exceeded quota", LIMIT);
+        scenario.faults().kill(only);
+        claims.awaitGone(Set.of(only.getMetadata().getName()));
+
+        shop.annotate("valkey.gomomento.com/rotate-credentials", "1");
+        Patience.until(
+                LIMIT,
+                "the rotation to end",
+                () -> scenario.requests().stream()
+                        .anyMatch(request -> request.verb().equals("delete")
+                                && request.name().equals("shop-internal-rotation")));
+        scenario.faults().limitPods(2);
+
+        awaitStart(claims);
+        canaries.assertAll();
+        assertThat(shop.operatorLogin()).isNotEqualTo(before);
+        assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
+    @Test
     @DisturbsKubernetes
     void aVolumeOnACordonedKubernetesNodeIsStartedAndItsShardThenLeaves(Scenario scenario) {
         Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 0, Map.of());

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -71,20 +72,52 @@ final class SourceAccess {
         return seed;
     }
 
-    /** Returns the way to a node of a cluster, whose certificate may be for the name in the spec or for its own. */
+    /**
+     * Returns the way to a node of a cluster. If the node announces a name, the port in {@code CLUSTER NODES} may be that of a load
+     * balancer behind this name, as with {@code spec.external}. Then nothing listens there at the node's own address.
+     */
     Endpoint find(ClusterNodes.Node node, Duration timeout) {
-        Endpoint shared = seed.at(node.ip().isEmpty() ? seed.host() : node.ip(), node.port());
-        if (context.isEmpty() || source.tls().flatMap(Source.Tls::serverName).isPresent()) {
-            return shared;
+        Endpoint listed = seed.at(node.ip().isEmpty() ? seed.host() : node.ip(), node.port());
+        if (node.hostname().isEmpty() && context.isEmpty()) {
+            return listed;
         }
         try {
-            Connection.open(shared, timeout).close();
-            return shared;
-        } catch (SSLHandshakeException e) {
-            return new Endpoint(
-                    shared.host(), shared.port(), tls(node.hostname().orElse(shared.host())), seed.login());
+            return reach(listed, node, timeout);
         } catch (IOException e) {
-            throw explain(shared, e);
+            return node.hostname().stream()
+                    .flatMap(name -> Stream.of(seed.at(listed.host(), seed.port()), seed.at(name, node.port())))
+                    .filter(other -> !other.equals(listed))
+                    .flatMap(other -> ifNode(other, node, timeout).stream())
+                    .findFirst()
+                    .orElseThrow(() -> explain(listed, e));
+        }
+    }
+
+    /** Connects once. The node's certificate may be for the name in the spec or for its own. */
+    private Endpoint reach(Endpoint endpoint, ClusterNodes.Node node, Duration timeout) throws IOException {
+        try {
+            Connection.open(endpoint, timeout).close();
+            return endpoint;
+        } catch (SSLHandshakeException e) {
+            if (source.tls().flatMap(Source.Tls::serverName).isPresent()) {
+                throw e;
+            }
+            return new Endpoint(
+                    endpoint.host(), endpoint.port(), tls(node.hostname().orElse(endpoint.host())), seed.login());
+        }
+    }
+
+    /** An address that was guessed counts only if this very node answers there. */
+    private Optional<Endpoint> ifNode(Endpoint guess, ClusterNodes.Node node, Duration timeout) {
+        try {
+            Endpoint endpoint = reach(guess, node, timeout);
+            try (Connection connection = Connection.open(endpoint, timeout)) {
+                return ClusterNodes.read(connection).myself().id().equals(node.id())
+                        ? Optional.of(endpoint)
+                        : Optional.empty();
+            }
+        } catch (IOException e) {
+            return Optional.empty();
         }
     }
 

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.valkey.Release;
+import com.gomomento.valkey.operator.harness.valkey.Eventually;
+import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -65,6 +67,29 @@ class ImportIT {
         JsonNode report = importUnderLoad(ground.client(source), target, false);
 
         assertThat(report.path("crossSlotCommands").asLong()).isZero();
+    }
+
+    /** One primary is reached at its own address and the port in the spec, and the other only by its name. */
+    @Test
+    void aSourceThatAnnouncesALoadBalancerIsReached() {
+        MoverCluster cluster = MoverCluster.form(ground.servers(), Release.V9_1, 2, 0);
+        MoverCluster target = MoverCluster.form(ground.servers(), Release.V9_1, 1, 0);
+        ImportSide source = ground.client(cluster);
+        IntStream.range(0, 20).forEach(i -> source.call("SET key" + i + " 1"));
+        ValkeyServer seed = cluster.primaries().getFirst();
+        ValkeyServer other = cluster.primaries().getLast();
+        MoverCluster.ok(seed, "CONFIG", "SET", "cluster-announce-hostname", "shop.invalid");
+        MoverCluster.ok(seed, "CONFIG", "SET", "cluster-announce-client-port", "1");
+        MoverCluster.ok(other, "CONFIG", "SET", "cluster-announce-hostname", other.ip());
+        MoverCluster.ok(other, "CONFIG", "SET", "cluster-announce-client-ipv4", seed.ip().replaceFirst("\\d+$", "254"));
+        Eventually.holds(
+                "the announcements",
+                Duration.ofSeconds(30),
+                () -> seed.call("CLUSTER", "NODES").matches("(?s)(?=.*:1@).*\\.254:6379@.*"));
+
+        ground.cutOver(ground.follow(ground.task(source, ImportGround.TO_FOLLOW, target)), "paused until");
+
+        ground.assertSame(source, target);
     }
 
     /** On the way, the link breaks, and one primary of a cluster is flushed. The workload runs into the pause. */

@@ -159,6 +159,21 @@ class ResizeTest {
         assertThat(actions(scene.plan(), Replicate.class)).hasSize(1);
     }
 
+    /** A slow step has read its count of changes a second late, so the next count is no higher. */
+    @Test
+    void aCopyThatDoesNotFitIsNotBegunAfterOneLowCount() {
+        newReplica();
+        scene.nodes.forEach(node -> node.sizing = Optional.empty());
+        primary.commands = 4_000;
+        primary.bytesPerCommand = 10;
+        primary.countedAt = Optional.of(scene.now.plusSeconds(1));
+        assertThat(actions(scene.planAndRemember(), Replicate.class)).isEmpty();
+
+        scene.now = scene.now.plusSeconds(1);
+
+        assertThat(actions(scene.plan(), Replicate.class)).isEmpty();
+    }
+
     /** A person has saved the server with it, or a vertical autoscaler wants it so. */
     @Test
     void moreMemoryThatOthersGaveStays() {

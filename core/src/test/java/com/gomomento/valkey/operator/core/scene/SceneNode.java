@@ -135,6 +135,11 @@ public final class SceneNode {
     /** Commands that its clients send in a second. */
     public long commands;
 
+    public long bytesPerCommand = BYTES_A_COMMAND;
+
+    /** When its count of changes is read, if not at the time of the scene. */
+    public Optional<Instant> countedAt = Optional.empty();
+
     public long maxBytes;
     public boolean snapshotFailed;
     public Optional<NodeReport.Fork> fork = Optional.empty();
@@ -372,9 +377,11 @@ public final class SceneNode {
                 new NodeReport.MemoryUse(usedBytes, maxBytes, usedBytes + keptBytes),
                 tells,
                 new NodeReport.Load(
-                        commands * Duration.between(Scene.NOW, scene.now).toSeconds(),
+                        commands
+                                * Duration.between(Scene.NOW, countedAt.orElse(scene.now))
+                                        .toSeconds(),
                         commands,
-                        commands * BYTES_A_COMMAND,
+                        commands * bytesPerCommand,
                         fork,
                         LoadDetails.NONE
                                 .withAppendOnlyFile(appendOnlyFile)

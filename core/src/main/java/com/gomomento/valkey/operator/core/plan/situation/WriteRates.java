@@ -15,6 +15,9 @@ public final class WriteRates {
     /** A shorter time says little, because clients send in bursts. */
     private static final Duration LEAST = Duration.ofSeconds(1);
 
+    /** After this time without a look, the last rate counts for nothing. */
+    private static final Duration FADES_IN = Duration.ofSeconds(10);
+
     private WriteRates() {}
 
     /** Returns how many keys of a live member change in a second. Before that is known, every command counts as a change. */
@@ -47,6 +50,18 @@ public final class WriteRates {
         long changed = load.changes() - before.changes();
         // A server begins to count anew after it has saved its data.
         boolean anew = changed < 0 || passed.isNegative();
-        return new Writes(load.changes(), now, anew ? load.commandsPerSecond() : changed * 1000 / passed.toMillis());
+        long perSecond = anew
+                ? load.commandsPerSecond()
+                : Math.max(changed * 1000 / passed.toMillis(), remainder(before, load, passed));
+        return new Writes(load.changes(), now, perSecond);
+    }
+
+    /**
+     * Returns what is left of the last rate. A count has the time at which its step began, but a slow step reads it later, and the next count
+     * then seems to have grown too little. So the rate falls at once only as far as the server's own rate of commands does.
+     */
+    private static long remainder(Writes before, Load load, Duration passed) {
+        long leftMillis = Math.max(0, FADES_IN.minus(passed).toMillis());
+        return Math.min(before.perSecond() * leftMillis / FADES_IN.toMillis(), load.commandsPerSecond());
     }
 }

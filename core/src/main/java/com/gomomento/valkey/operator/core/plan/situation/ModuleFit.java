@@ -69,6 +69,10 @@ public final class ModuleFit {
             return Optional.empty();
         }
         Optional<String> module = unloaded(member)
+                // Once the user has corrected the list, the member will never get that module, and is judged by what it
+                // has.
+                .filter(_ -> noted(member)
+                        .equals(ModuleLine.in(situation.spec().server().directives())))
                 .filter(_ -> !noted(member).equals(noted(owner)))
                 .or(() -> stillNeeded(member, owner, situation));
         if (module.isPresent()) {

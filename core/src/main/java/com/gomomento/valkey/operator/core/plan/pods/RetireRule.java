@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -159,7 +160,9 @@ public final class RetireRule implements Rule {
 
     /** Returns what has to come before a successor and its shard can do without the member that it replaces. */
     private static Optional<String> obstacle(Shard shard, Member old, Member successor, Situation situation) {
-        Optional<Member> serving = shard.owner().filter(owner -> owner.serves() && !owner.is(old));
+        Optional<Member> serving = shard.owner()
+                .or(() -> unreadableLead(shard, old, situation))
+                .filter(owner -> owner.serves() && !owner.is(old));
         if (serving.isEmpty()) {
             return Optional.of("another pod of shard " + shard.id().index() + " is primary and serves clients");
         }
@@ -172,6 +175,13 @@ public final class RetireRule implements Rule {
                         .or(() -> OutsideClients.obstacle(successor, old, situation))
                         .or(() -> missingCopy(shard, old, owner, situation))
                 : Optional.empty();
+    }
+
+    /** A new shard gets slots only when all its pods are in sync. So a member that is too old for that goes before the shard has an owner. */
+    private static Optional<Member> unreadableLead(Shard shard, Member old, Situation situation) {
+        return shard.lead()
+                .filter(lead -> ViewAgreement.cannotReadPrimary(old, lead)
+                        && situation.cluster().servedSlots().equals(SlotSet.ALL));
     }
 
     /**

@@ -69,9 +69,11 @@ public final class RollRule implements Rule {
             draft.waitUntil(replacing.get().replaced().getFirst().name() + " has been replaced");
             return;
         }
-        // A drain has a deadline, so it does not wait for a mover.
+        // A drain has a deadline, so it does not wait for a mover. Nor does the repair of a replica that is too old for
+        // its primary.
         Optional<String> obstacle = Filling.holdsChanges(situation)
                 .filter(_ -> drain(outdated, situation).isEmpty())
+                .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica))
                 .or(() -> obstacle(situation, draft))
                 .or(() -> replaceNext(situation, draft));
         draft.progress(

@@ -156,6 +156,13 @@ public final class ViewAgreement {
                 .map(member -> obstacle(member, lead));
     }
 
+    /** True if only a rolling update can bring some replica of a shard in sync, because it can't read the data of its primary. */
+    public static boolean hasTooOldReplica(Shard shard) {
+        return shard.lead()
+                .filter(lead -> shard.live().stream().anyMatch(member -> cannotReadPrimary(member, lead)))
+                .isPresent();
+    }
+
     /** Returns what is missing until {@link #slotsAgreed} holds, as a clause. Empty if it does. */
     public static Optional<String> slotsObstacle(Member member, Situation situation) {
         return slotsAgreed(member, situation)

@@ -185,7 +185,7 @@ public final class RebalanceRule implements Rule {
                 ? FailedMoves.mustWait(source, target, situation, draft)
                 : HarmfulMoves.mustWait(source, situation, draft);
         boolean stopped = HarmfulMoves.hasStopped(source, situation, draft);
-        if (stopped || older(target, source)) {
+        if (stopped || older(target, source) || (!target.ownsSlots() && ViewAgreement.hasTooOldReplica(to.shard()))) {
             draft.slotsWaitForPods();
         }
         if (failed || stopped || MoveFitness.lacksDisk(from.shard(), to.shard(), arrivingBytes, situation, draft)) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -25,7 +26,8 @@ import java.util.function.UnaryOperator;
  */
 public final class ApiServer {
 
-    final Nodes nodes = new Nodes();
+    final Zones zones = new Zones(this);
+    final Nodes nodes = new Nodes(zones);
     final Claims claims = new Claims(this);
 
     private final Admission admission = new Admission(this);
@@ -41,6 +43,7 @@ public final class ApiServer {
 
     private final Timeline timeline;
     private final GarbageCollector collector;
+    private final PodQuota quota;
     private final TreeMap<ObjectKey, Stored> objects = new TreeMap<>();
     /** The last results of {@link #list}. An entry is dropped when an object of its kind changes. */
     private final Map<Kind, List<Stored>> lists = new EnumMap<>(Kind.class);
@@ -59,12 +62,13 @@ public final class ApiServer {
     private long versions = 1_000;
     private long uids;
     private Resizing resizing = Resizing.COMPLETE;
-    private long podQuota = Long.MAX_VALUE;
+
     private final Set<Kind> kinds = EnumSet.range(Kind.CLUSTER, Kind.DISRUPTION_BUDGET);
 
     /** Creates an empty store. */
     public ApiServer(Timeline timeline, Dice dice) {
         this.timeline = timeline;
+        this.quota = new PodQuota(this, timeline);
         this.collector = new GarbageCollector(this, timeline, dice);
         for (Kind kind : Kind.values()) {
             histories.put(kind, new ArrayList<>());
@@ -127,7 +131,22 @@ public final class ApiServer {
 
     /** Limits the number of pods. The API server refuses further pods, as with a ResourceQuota. */
     public void limitPods(long most) {
-        podQuota = most;
+        quota.limit(most);
+    }
+
+    /** Adds a quota that has room for the pods of all clusters, and for one more. Call it before a cluster is created. */
+    public void leaveRoomForOnePod() {
+        quota.tighten();
+    }
+
+    /** Puts the Kubernetes nodes into up to {@code count} zones, over which the pods of each shard must then be spread. */
+    public void divideIntoZones(List<String> machines, int count) {
+        zones.divide(machines, count);
+    }
+
+    /** Returns the spread over zones that the scheduler enforces. Operators have to take it as their default. */
+    public ZoneSpread zoneSpread() {
+        return zones.spread();
     }
 
     /** Returns those who set the limits of pods beside the operator. At first they change nothing. */
@@ -162,8 +181,9 @@ public final class ApiServer {
      *     garbage-collected
      */
     public Reply create(ObjectKey key, Optional<String> owner, Content content) {
-        if ((key.kind() == Kind.POD || key.kind() == Kind.MOVER) && countedPods() >= podQuota) {
-            return new Reply.Forbidden("exceeded quota: pods, limited: pods=" + podQuota);
+        OptionalLong exceeded = quota.exceededBy(key.kind());
+        if (exceeded.isPresent()) {
+            return new Reply.Forbidden("exceeded quota: pods, limited: pods=" + exceeded.getAsLong());
         }
         if (key.kind() == Kind.CLAIM && claims.exhaustQuota()) {
             return new Reply.Forbidden("exceeded quota: persistentvolumeclaims");
@@ -348,18 +368,6 @@ public final class ApiServer {
 
     private Optional<Instant> deadline(int graceSeconds) {
         return Optional.of(timeline.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(graceSeconds));
-    }
-
-    /** A quota counts pods until their processes have ended. */
-    private long countedPods() {
-        long movers = list(Kind.MOVER).stream()
-                .filter(pod -> pod.content() instanceof Content.MoverPod mover
-                        && !mover.report().isFinal())
-                .count();
-        return movers
-                + list(Kind.POD).stream()
-                        .filter(pod -> !pod.pod().state().finished())
-                        .count();
     }
 
     private Reply removeNow(Stored there) {

@@ -131,8 +131,15 @@ public sealed interface Content {
         public List<UserDeclaration> acl() {
             return reach.service().isExposed() || reach.external().isPresent()
                     ? List.of(new UserDeclaration(
-                            "outside", List.of(SecretText.of("outside").sha256Hex()), List.of()))
+                            "outside", List.of(SecretText.of("outside").sha256Hex()), permissions()))
                     : List.of();
+        }
+
+        /** Backups and volumes are checked by what clients may write, so their clusters need a user with rights. */
+        private List<UserDeclaration.Permission> permissions() {
+            return data.equals(DataSpec.NONE)
+                    ? List.of()
+                    : List.of(new UserDeclaration.Permission("set", List.of(), List.of()));
         }
     }
 

@@ -280,9 +280,10 @@ public final class Machines {
                 .toList();
     }
 
-    private void addMachine() {
+    private String addMachine() {
         machines++;
         up.add("machine-" + machines);
+        return "machine-" + machines;
     }
 
     /**
@@ -304,7 +305,7 @@ public final class Machines {
                 if (graceSeconds == 0) {
                     api.nodes.unreachable.remove(machine);
                 }
-                addMachine();
+                api.zones.replace(machine, addMachine());
             }
         });
     }

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The Node objects of the Kubernetes nodes, which have no zones, and those who drain them. Operators see Nodes without a delay. */
+/** The Node objects of the Kubernetes nodes, and those who drain them. Operators see Nodes without a delay. */
 final class Nodes {
 
     static final List<Machine.Taint> OF_DRAINS = List.of(
@@ -36,15 +36,20 @@ final class Nodes {
     private final Map<String, Runnable> drains = new TreeMap<>();
 
     private final Map<String, List<Machine.Taint>> taints = new TreeMap<>();
+    private final Zones zones;
     private boolean shown;
 
     /** Operators see no Nodes before the first drain. So the other worlds show that they do without that right. */
     private Supplier<List<String>> names = List::of;
 
+    Nodes(Zones zones) {
+        this.zones = zones;
+    }
+
     Surroundings surroundings() {
         return new Surroundings(
                 names.get().stream()
-                        .collect(Collectors.toMap(name -> name, name -> new Machine(Map.of(), taints(name)))),
+                        .collect(Collectors.toMap(name -> name, name -> new Machine(zones.labels(name), taints(name)))),
                 List.of(),
                 false);
     }

@@ -67,8 +67,16 @@ public final class PersistentVolumes {
                 .filter(there -> provisions || provisioned(there).isPresent())
                 .map(there -> home(there)
                         .map(home -> machines.stream().filter(home::equals).toList())
-                        .orElse(machines))
+                        .orElseGet(() -> inZone(machines, there)))
                 .orElse(List.of());
+    }
+
+    /** A network volume can be attached only in the zone in which it was made. */
+    private List<String> inZone(List<String> machines, Stored claim) {
+        Optional<String> zone = provisioned(claim).map(volume -> api.zones.of(volume.machine()));
+        return machines.stream()
+                .filter(machine -> zone.map(api.zones.of(machine)::equals).orElse(true))
+                .toList();
     }
 
     /** Returns what the scheduler says if no Kubernetes node fits. */

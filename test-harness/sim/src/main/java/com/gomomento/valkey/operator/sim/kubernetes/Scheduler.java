@@ -24,9 +24,10 @@ final class Scheduler {
     }
 
     List<String> fitting(Collection<String> up, Stored pod) {
-        return up.stream()
-                .filter(machine -> podsOf(machine).size() < podsPerMachine)
-                .filter(machine -> hasRoom(machine, pod) && api.nodes.admits(machine, pod))
+        List<String> eligible =
+                up.stream().filter(machine -> api.nodes.admits(machine, pod)).toList();
+        return api.zones.allowed(eligible, pod).stream()
+                .filter(machine -> podsOf(machine).size() < podsPerMachine && hasRoom(machine, pod))
                 .toList();
     }
 

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
 
     static final String SHARDED = "sharded";
+    private static final String MIXED = "mixed";
 
     private static final long DEFAULT_SEEDS = 300;
     private static final long NANOS_PER_MINUTE = 60_000_000_000L;
@@ -67,6 +68,7 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
     /** Returns the scenario of a seed, for the kind of clusters that {@code --worlds} names. */
     Scenario draw(long seed) {
         return switch (worlds()) {
+            case MIXED -> Scenarios.drawMixed(seed);
             case SHARDED -> Scenarios.draw(seed);
             case "standalone" -> Scenarios.drawStandalone(seed);
             case "external" -> Scenarios.drawExternal(seed);
@@ -75,12 +77,12 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
             case "rollouts" -> Scenarios.drawRollouts(seed);
             default ->
                 throw new IllegalArgumentException("--worlds is '" + worlds()
-                        + "', allowed are sharded, standalone, external, backups, volumes and rollouts");
+                        + "', allowed are mixed, sharded, standalone, external, backups, volumes and rollouts");
         };
     }
 
     String worlds() {
-        return values.getOrDefault("--worlds", SHARDED);
+        return values.getOrDefault("--worlds", MIXED);
     }
 
     /** Returns the only seed to run. */

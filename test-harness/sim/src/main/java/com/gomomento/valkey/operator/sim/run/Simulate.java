@@ -205,7 +205,6 @@ public final class Simulate {
         long seed = result.scenario().seed();
         out.println("seed " + seed + " failed at "
                 + new Trace.Line(result.endedMillis(), "", "").toString().strip() + ": " + violation.getMessage());
-        out.println("  replay: ./dev sim --seed " + seed + " --trace"
-                + (arguments.worlds().equals(Arguments.SHARDED) ? "" : " --worlds " + arguments.worlds()));
+        out.println("  replay: ./dev sim --seed " + seed + " --trace --worlds " + arguments.worlds());
     }
 }

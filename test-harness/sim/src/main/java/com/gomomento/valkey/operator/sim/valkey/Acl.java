@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The users of one server, the file in its pod, and clients that stay connected with every password that ever worked. */
@@ -18,11 +19,16 @@ public final class Acl {
     /** A command that no server knows. */
     public static final String TYPO = "gte";
 
+    private static final String DEFAULT = "user default ";
+
     private final SortedMap<String, Account> accounts = new TreeMap<>();
     private final SortedMap<String, Set<String>> connected = new TreeMap<>();
     private Optional<SecretText> replication = Optional.empty();
     private String file = "";
     private boolean reloaded;
+
+    /** True if the server reads a copy of the file, which no kubelet renews. */
+    private boolean copied;
 
     Acl() {}
 
@@ -49,9 +55,25 @@ public final class Acl {
         replication = Optional.of(SecretText.of(files.replication().split("\"", -1)[1]));
     }
 
+    /**
+     * Starts on an old volume. The user {@code default} needs all rights to replay transactions. If it lacks them, the init container
+     * writes a copy of the file in which that user has them and is off.
+     */
+    public void startForLoad(AclFile files) {
+        boolean fits = files.users()
+                .lines()
+                .anyMatch(line -> line.startsWith(DEFAULT) && line.contains(" ~* ") && line.endsWith(" +@all"));
+        String others = files.users()
+                .lines()
+                .filter(line -> !line.startsWith(DEFAULT))
+                .collect(Collectors.joining("\n", "", "\n"));
+        start(fits ? files : new AclFile(DEFAULT + "off ~* &* +@all\n" + others, files.replication()));
+        copied = !fits;
+    }
+
     /** The kubelet puts a file into the pod. */
     public void deliver(AclFile files) {
-        file = files.users();
+        file = copied ? file : files.users();
     }
 
     /** {@code ACL LIST}. */
@@ -76,7 +98,7 @@ public final class Acl {
         if (!list().changeable()) {
             return false;
         }
-        reloaded = false;
+        reloaded &= changes.set().isEmpty() && changes.delete().isEmpty();
         changes.disconnect().forEach(name -> connected.remove(name));
         changes.set().forEach(this::set);
         changes.delete().forEach(name -> accounts.remove(name));
@@ -111,7 +133,7 @@ public final class Acl {
         return logins;
     }
 
-    /** True from an {@code ACL LOAD} on the running server until an operator next changes its users. */
+    /** True from an {@code ACL LOAD} on the running server until an operator next changes its users. Closing connections is no such change. */
     public boolean isReloaded() {
         return reloaded;
     }

@@ -23,6 +23,9 @@ final class ClientPort {
         if (server.pausesWrites()) {
             return Reply.PAUSED;
         }
+        if (server.persistence().filter(files -> files.disk().isFull()).isPresent()) {
+            return Reply.error("MISCONF Errors writing to the AOF file: No space left on device");
+        }
         server.replication().change(name, OptionalLong.of(version));
         return Reply.OK;
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.valkey;
 
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
@@ -42,6 +43,10 @@ public final class Disk {
     private Optional<Start> start = Optional.empty();
     private SlotSet arriving = SlotSet.EMPTY;
     private boolean mounted;
+    private OptionalLong fullSinceMillis = OptionalLong.empty();
+
+    /** The version of the server that wrote the base of the append-only file. */
+    private Optional<ServerVersion> writer = Optional.empty();
 
     /** Creates an empty volume. */
     public Disk(Timeline timeline) {
@@ -58,8 +63,10 @@ public final class Disk {
                 Timeline.BEGINNING.plusMillis(
                         unsynced.isEmpty() ? syncedAtMillis : unsynced.getLast().atMillis()),
                 tornBytes,
-                FREE_BYTES,
-                Long.toString(changes));
+                isFull() ? 0 : FREE_BYTES,
+                Long.toString(changes),
+                writer.map(ServerVersion::toString).orElse(""),
+                false);
     }
 
     /**
@@ -120,6 +127,26 @@ public final class Disk {
         return !behind;
     }
 
+    /** Takes all free room away, or gives it back. */
+    public void fill(boolean full) {
+        fullSinceMillis = full ? OptionalLong.of(fullSinceMillis.orElse(timeline.nowMillis())) : OptionalLong.empty();
+    }
+
+    /** True while no file can grow. */
+    public boolean isFull() {
+        return fullSinceMillis.isPresent();
+    }
+
+    /** Returns for how long the disk has been full; 0 if it has room. */
+    public long fullForMillis() {
+        return timeline.nowMillis() - fullSinceMillis.orElse(timeline.nowMillis());
+    }
+
+    /** False if a newer major version has written the files, because that has another format. */
+    public boolean isReadableBy(ServerVersion reader) {
+        return writer.filter(version -> version.major() > reader.major()).isEmpty();
+    }
+
     /** True while a process has the files open. */
     public boolean isMounted() {
         return mounted;
@@ -131,7 +158,8 @@ public final class Disk {
     }
 
     /** Opens the files for a server, and returns their keys. Those of an unfinished atomic migration are dropped. */
-    Map<Long, Long> open() {
+    Map<Long, Long> open(ServerVersion version) {
+        writer = writer.or(() -> Optional.of(version));
         mounted = true;
         changes++;
         sync();
@@ -168,7 +196,8 @@ public final class Disk {
     }
 
     /** A rewrite has ended. */
-    void replace(Map<Long, Long> keys, long term) {
+    void replace(Map<Long, Long> keys, long term, ServerVersion version) {
+        writer = Optional.of(version);
         unsynced.clear();
         synced = new TreeMap<>(keys);
         syncedAtMillis = timeline.nowMillis();

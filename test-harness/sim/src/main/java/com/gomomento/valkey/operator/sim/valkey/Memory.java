@@ -52,6 +52,7 @@ final class Memory {
     private long bytes;
     private long changes;
     private int slots;
+    private SlotSet owned = SlotSet.EMPTY;
 
     /** A copy that runs or waits for its turn. {@code wanted} returns false if the receiver has given it up. */
     private record Copy(NodeId receiver, BooleanSupplier wanted, long fromMillis, long untilMillis) {}
@@ -107,12 +108,25 @@ final class Memory {
         int before = slots;
         slots = server.ownSlots().size();
         if (slots < before) {
+            giveAway(owned.minus(server.ownSlots()), bytes / before);
             bytes = bytes * slots / before;
         }
+        owned = server.ownSlots();
         long share = workload.bytes() / SlotSet.COUNT * slots;
         long most = server.maxmemory();
         long grown = Math.min(share, bytes + Math.min(share, most) / FILLED_IN_ROUNDS);
         bytes = server.evicts() ? Math.min(grown, most) : Math.min(grown, Math.max(bytes, most));
+    }
+
+    /** The data of slots that have moved is with their new owners. */
+    private void giveAway(SlotSet moved, long bytesPerSlot) {
+        for (Server taker : network.running()) {
+            if (server.table().find(taker.id()).isPresent()) {
+                Memory theirs = taker.memory();
+                long taken = bytesPerSlot * taker.ownSlots().and(moved).size();
+                theirs.bytes = Math.max(theirs.bytes, Math.min(theirs.bytes + taken, taker.maxmemory()));
+            }
+        }
     }
 
     /** Takes over the size of the primary's data. */

@@ -29,7 +29,7 @@ public final class Persistence {
         this.network = network;
         this.server = server;
         this.disk = disk;
-        disk.open().forEach(server.data()::put);
+        disk.open(server.release()).forEach(server.data()::put);
         server.data().observe(this::append);
         server.standalone()
                 .ifPresentOrElse(
@@ -84,7 +84,15 @@ public final class Persistence {
 
     AppendOnlyFile report() {
         long bytes = server.data().size() * network.bytesPerKey();
-        return new AppendOnlyFile(bytes, bytes, rewrittenAt != Peer.NEVER, false, false, 0);
+        boolean due = rewrittenAt != Peer.NEVER;
+        return new AppendOnlyFile(bytes, bytes, due && !disk.isFull(), due && disk.isFull(), disk.isFull(), 0);
+    }
+
+    /** True for a running replica, and for a server that syncs each write. Any other server only refuses writes while its disk is full. */
+    public boolean endsAtAFailedWrite() {
+        return server.answers()
+                && (server.replication().up()
+                        || (syncsAlways() && !server.ownSlots().isEmpty()));
     }
 
     private void append(long name, OptionalLong version) {
@@ -103,9 +111,9 @@ public final class Persistence {
     }
 
     void beat() {
-        if (rewrittenAt != Peer.NEVER && network.now() >= rewrittenAt) {
+        if (rewrittenAt != Peer.NEVER && network.now() >= rewrittenAt && !disk.isFull()) {
             rewrittenAt = Peer.NEVER;
-            disk.replace(server.keys(), term());
+            disk.replace(server.keys(), term(), server.release());
         }
         if (network.now() >= syncAt || syncsAlways()) {
             syncAt = network.now() + SYNC_EVERY_MILLIS;

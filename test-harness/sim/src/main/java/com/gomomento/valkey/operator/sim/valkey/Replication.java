@@ -60,6 +60,9 @@ final class Replication {
     private long keepaliveAt;
     private int successions;
 
+    /** True for a primary that was demoted with a part of its successor's history, until it follows another or leads again. */
+    private boolean demoted;
+
     private enum State {
         /** The server follows nobody. */
         NONE,
@@ -196,6 +199,11 @@ final class Replication {
 
     /** Follows the server that answers at {@code ip}. */
     void follow(String ip, boolean fullCopy) {
+        demoted = state == State.NONE
+                && !fullCopy
+                && network.at(ip)
+                        .filter(next -> next.replication().canContinue(this))
+                        .isPresent();
         host = ip;
         disconnect();
         if (fullCopy) {
@@ -218,7 +226,8 @@ final class Replication {
 
     /** Stops following. The server keeps its data. */
     void becomePrimary() {
-        successions += hasCopy() ? 1 : 0;
+        successions += hasCopy() || demoted ? 1 : 0;
+        demoted = false;
         attempt++;
         state = State.NONE;
         downSince = NEVER_UP;
@@ -259,7 +268,9 @@ final class Replication {
         }
         Replication primary = other.get().replication();
         boolean ready = primary.state == State.NONE || primary.state == State.UP;
-        if (!ready || !mayLogIn(other.get())) {
+        // The snapshot of a newer major version has another format.
+        boolean readable = server.release().major() >= other.get().release().major() || primary.canContinue(this);
+        if (!ready || !readable || !mayLogIn(other.get())) {
             retryAt = now + RETRY_MILLIS;
             return;
         }

@@ -26,6 +26,7 @@ final class Faults {
 
     private final World world;
     private final Users users;
+    private final ImageUsers images;
     private final Partitions partitions;
     private final List<Runnable> repairs = new ArrayList<>();
     private boolean healed;
@@ -33,6 +34,7 @@ final class Faults {
     Faults(World world) {
         this.world = world;
         this.users = new Users(world);
+        this.images = new ImageUsers(world, users);
         this.partitions = new Partitions(world);
         Ports ports = world.network().ports();
         ports.onBacklog(new ReadinessProbes(world.machines(), world.api(), world.timeline(), ports::isFull)::notice);
@@ -103,7 +105,13 @@ final class Faults {
                     WISH_STORAGE,
                     WISH_AGAIN,
                     NO_VOLUMES,
+                    FULL_DISK,
                     REWRITE_FILES -> world.volumes().orElseThrow().strike(happening.kind(), dice, users);
+            case WISH_VERSION -> images.changeVersion(dice);
+            case WISH_MODULE -> images.addModule(dice);
+            case ROLLOUTS_IN_TURN, ZONES_REQUIRED, TIGHT_QUOTA -> {
+                // The world was built with it.
+            }
             case BY_HAND -> byHand(dice);
             case FALSE_ALARM -> falseAlarm(dice);
             case TAMPER_WITH_USERS -> new UserFaults(world).tamper(dice);

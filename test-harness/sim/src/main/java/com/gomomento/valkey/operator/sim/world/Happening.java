@@ -147,7 +147,19 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** A kubelet announces that its Kubernetes node shuts down, and ends all servers without deleting their pods. */
         SHUT_DOWN_MACHINE,
         /** An operator is short of processor time for a while, and reads some or all answers of servers too late. */
-        STARVE_OPERATOR
+        STARVE_OPERATOR,
+        /** For the whole world: operators roll shared changes out to one cluster after the other. */
+        ROLLOUTS_IN_TURN,
+        /** For the whole world: Kubernetes nodes and volumes are in zones, and the pods of a shard must be spread over them. */
+        ZONES_REQUIRED,
+        /** For the whole world: a quota has room for the clusters and for one more pod. */
+        TIGHT_QUOTA,
+        /** The disk of a server is full for a while. The user may ask for another number of shards just then. */
+        FULL_DISK,
+        /** The user asks for a newer version of Valkey, or for an older one and corrects that later. */
+        WISH_VERSION,
+        /** The user adds a module to all ValkeyImages, perhaps under a wrong name at first. */
+        WISH_MODULE
     }
 
     @Override

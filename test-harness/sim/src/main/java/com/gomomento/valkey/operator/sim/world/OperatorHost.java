@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.sim.world;
 
-import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -86,7 +85,7 @@ final class OperatorHost {
         SimValkeyPort valkey = new SimValkeyPort(
                 network, timeline, dice.split(), life, commandWeather, program.guard(), counting(hooks.commands()));
         ReconcileLoop loop =
-                new ReconcileLoop(kubernetes, valkey, hooks.journal(), ZoneSpread.BEST_EFFORT, program.planning());
+                new ReconcileLoop(kubernetes, valkey, hooks.journal(), api.zoneSpread(), program.planning());
         operator = Optional.of(new SimOperator(timeline, life, loop, lateMillis));
         mirror = Optional.of(fresh);
         if (api.sharedChanges().isPresent()) {

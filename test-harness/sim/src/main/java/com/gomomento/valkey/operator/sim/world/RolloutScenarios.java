@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
 /** Worlds in which several small clusters share a ValkeyConfig that changes. */
 final class RolloutScenarios {
 
-    /** Operators roll changes out in worlds with so many clusters. In the others, a change reaches all at once. */
+    /** Operators roll changes out in worlds with so many clusters. In the others, a change reaches all at once, unless a happening says otherwise. */
     static final int LEAST_CLUSTERS = 4;
 
     /** One at a time of four clusters, and two of five. */
     static final RolloutLimits LIMITS = new RolloutLimits(Optional.of("25%"), Optional.empty());
 
-    private static final List<Kind> CHANGES =
+    static final List<Kind> CHANGES =
             List.of(Kind.WISH_TEMPLATE, Kind.WISH_TEMPLATE, Kind.WISH_POISON, Kind.WISH_MEMORY, Kind.WISH_DIRECTIVE);
 
     private RolloutScenarios() {}
@@ -46,6 +46,11 @@ final class RolloutScenarios {
         happenings.sort(Comparator.comparingLong(Happening::atMillis));
         return new Scenario(
                 plain.seed(), 1 + dice.below(2), plain.machines(), clusters, happenings, plain.healMillis());
+    }
+
+    /** True if operators roll changes out in turn. */
+    static boolean arePartOf(Scenario scenario) {
+        return scenario.clusters().size() >= LEAST_CLUSTERS || scenario.has(Kind.ROLLOUTS_IN_TURN);
     }
 
     /** The last cluster is that of staging. */

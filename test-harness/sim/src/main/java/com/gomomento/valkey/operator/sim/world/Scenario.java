@@ -80,6 +80,10 @@ public record Scenario(
         this(seed, operators, machines, clusters, happenings, healMillis, probe, MemoryPlan.EMPTY);
     }
 
+    boolean has(Happening.Kind kind) {
+        return happenings.stream().anyMatch(happening -> happening.kind() == kind);
+    }
+
     /** Returns a copy with other happenings. */
     public Scenario with(List<Happening> others) {
         return new Scenario(seed, operators, machines, clusters, others, healMillis, probe, memory);

@@ -48,6 +48,10 @@ public final class Scenarios {
     static final Set<Kind> OF_VOLUMES =
             Collections.unmodifiableSet(EnumSet.range(Kind.DELETE_ALL_PODS, Kind.REWRITE_FILES));
 
+    /** Kinds that only mixed worlds draw. */
+    static final Set<Kind> OF_MIXED_WORLDS =
+            Collections.unmodifiableSet(EnumSet.range(Kind.STARVE_OPERATOR, Kind.WISH_MODULE));
+
     /** Whether {@link #draw} fills servers, too. */
     private static final boolean WITH_FULL_SERVERS = Boolean.getBoolean("full-servers");
 
@@ -106,6 +110,11 @@ public final class Scenarios {
     /** Returns a scenario with the faults of a seed, and with four or five clusters whose shared ValkeyConfig changes. */
     public static Scenario drawRollouts(long seed) {
         return RolloutScenarios.from(drawEmpty(seed));
+    }
+
+    /** Returns a small scenario with any mix of all features, and with the faults of each. */
+    public static Scenario drawMixed(long seed) {
+        return MixedScenarios.from(drawEmpty(seed));
     }
 
     private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.ClusterPlan> how) {
@@ -178,7 +187,7 @@ public final class Scenarios {
                     && !OF_BACKUPS.contains(kind)
                     && !OF_VOLUMES.contains(kind)
                     && kind != Kind.WISH_OUTSIDE
-                    && kind != Kind.STARVE_OPERATOR
+                    && !OF_MIXED_WORLDS.contains(kind)
                     && swarm.chance(ALLOWED_PER_MILLE)) {
                 allowed.add(kind);
             }

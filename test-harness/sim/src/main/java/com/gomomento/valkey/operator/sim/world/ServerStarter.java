@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.sim.check.Roster;
+import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -41,18 +42,25 @@ final class ServerStarter {
                     Optional.of(1),
                     "*** FATAL CONFIG FILE ERROR (Valkey) ***\nBad directive or wrong number of arguments"));
         }
+        ServerVersion version = ServerVersion.parse(pod.pod().version());
+        if (disk.filter(files -> !files.isReadableBy(version)).isPresent()) {
+            throw new Violation(
+                    "S29 No older copy",
+                    "pod " + pod.key().name() + " has files that Valkey " + version + " can't read");
+        }
         Server server = world.network()
                 .start(
                         ip,
                         pod.pod().hostname(),
-                        ServerVersion.parse(pod.pod().version()),
+                        version,
                         Long.parseLong(directives.getOrDefault("cluster-node-timeout", "15000")));
         directives.putAll(StartDirectives.announced(pod));
         disk.ifPresent(_ -> directives.putIfAbsent(
                 VolumeDirectives.REWRITE_FROM, Long.toString(VolumeDirectives.USUAL_REWRITE_FROM)));
         server.configure(directives);
         disk.ifPresent(server::mount);
-        UserFaults.file(world.api(), pod.owner()).ifPresent(server.acl()::start);
+        UserFaults.file(world.api(), pod.owner())
+                .ifPresent(disk.flatMap(Disk::start).isPresent() ? server.acl()::startForLoad : server.acl()::start);
         server.limit(pod.pod().limits());
         server.serve(world.workload(pod.owner().orElse("")));
         world.api().list(Kind.SECRET).stream()

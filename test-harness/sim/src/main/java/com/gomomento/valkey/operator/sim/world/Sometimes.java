@@ -23,11 +23,8 @@ public final class Sometimes {
 
     static final String KILLED_FOR_MEMORY = "killed for memory";
 
-    private static final Set<Happening.Kind> OF_OWN_WORLDS = Set.of(
-            Happening.Kind.WISH_OUTSIDE,
-            Happening.Kind.TAINT_MACHINES,
-            Happening.Kind.SHUT_DOWN_MACHINE,
-            Happening.Kind.STARVE_OPERATOR);
+    private static final Set<Happening.Kind> OF_OWN_WORLDS =
+            Set.of(Happening.Kind.WISH_OUTSIDE, Happening.Kind.TAINT_MACHINES, Happening.Kind.SHUT_DOWN_MACHINE);
 
     private Sometimes() {}
 
@@ -38,6 +35,7 @@ public final class Sometimes {
             if (!Scenarios.OF_MEMORY.contains(kind)
                     && !Scenarios.OF_BACKUPS.contains(kind)
                     && !Scenarios.OF_VOLUMES.contains(kind)
+                    && !Scenarios.OF_MIXED_WORLDS.contains(kind)
                     && !OF_OWN_WORLDS.contains(kind)) {
                 required.add(struck(kind));
             }

@@ -30,6 +30,9 @@ final class Users {
 
     private final Map<String, List<UserDeclaration>> users = new TreeMap<>();
 
+    /** The version that each ValkeyConfig names now, by the version that it named at first. */
+    private final Map<String, String> versions = new TreeMap<>();
+
     Users(World world) {
         this.world = world;
     }
@@ -161,13 +164,24 @@ final class Users {
         return shards(dice);
     }
 
-    /** Corrects the mistake later, but only once. */
+    /** Lets the ValkeyConfig of the first cluster name the ValkeyImage of this version. */
+    void useVersion(String version) {
+        ClusterPlan plan = world.scenario().clusters().getFirst();
+        versions.put(plan.version(), version);
+        servers(plan, "names Valkey " + version + " in", UnaryOperator.identity());
+    }
+
     private void correct(ClusterPlan plan, Dice dice) {
+        correctLater(dice, () -> servers(plan, "corrects", inputs -> inputs.with(Poison.NONE)));
+    }
+
+    /** Corrects a mistake later, but only once. */
+    void correctLater(Dice dice, Runnable how) {
         boolean[] corrected = new boolean[1];
         Runnable correction = () -> {
             if (!corrected[0]) {
                 corrected[0] = true;
-                servers(plan, "corrects", inputs -> inputs.with(Poison.NONE));
+                how.run();
             }
         };
         corrections.add(correction);
@@ -187,7 +201,9 @@ final class Users {
                                 key,
                                 config.uid(),
                                 _ -> World.configOf(
-                                        plan.version(), inputs, Optional.ofNullable(users.get(plan.version())))));
+                                        versions.getOrDefault(plan.version(), plan.version()),
+                                        inputs,
+                                        Optional.ofNullable(users.get(plan.version())))));
     }
 
     private void delete(ClusterPlan plan, Dice dice) {

@@ -62,8 +62,7 @@ final class VolumeScenarios {
                 .forEach(fault ->
                         happenings.add(new Happening(dice.between(0, HEAL_MILLIS - 1), fault.kind(), fault.salt())));
         boolean standalone = dice.chance(300);
-        addLosses(happenings, standalone, dice);
-        add(happenings, OTHERS, dice.below(3), dice);
+        addHappenings(happenings, standalone, dice);
         Scenario.ClusterPlan first = plain.clusters().getFirst();
         Scenario.ClusterPlan plan = new Scenario.ClusterPlan(
                 first.key(),
@@ -86,6 +85,12 @@ final class VolumeScenarios {
                         plan.key(), plan.version(), plan.shards(), plan.replicas(), plan.reach(), data)),
                 happenings,
                 HEAL_MILLIS);
+    }
+
+    /** Adds one or two losses of all servers of a shard, and other things that happen to volumes. */
+    static void addHappenings(List<Happening> to, boolean standalone, Dice dice) {
+        addLosses(to, standalone, dice);
+        add(to, OTHERS, dice.below(3), dice);
     }
 
     private static void addLosses(List<Happening> to, boolean standalone, Dice dice) {

@@ -47,6 +47,7 @@ final class VolumeUsers {
                             && volumes.home(claim)
                                     .filter(world.machines()::isDead)
                                     .isPresent());
+            deleteLockedPods(cluster, status);
         }
         for (Stored claim : world.api().list(Kind.CLAIM)) {
             if (!claim.terminating() && isToBeDeleted(claim)) {
@@ -55,6 +56,19 @@ final class VolumeUsers {
             }
         }
         begin();
+    }
+
+    /** Somebody has taken the operator's rights on a server that has started from a volume. The status asks for that pod to be deleted. */
+    private void deleteLockedPods(Stored cluster, String status) {
+        for (Stored pod : world.truth().owned(Kind.POD, cluster.uid())) {
+            if (!pod.terminating()
+                    && status.contains(
+                            pod.key().name() + ": it can't load the ACL file, because it has started from a volume")) {
+                world.invariants().faultAhead();
+                world.trace().tell("user", "deletes " + pod.key());
+                world.api().delete(pod.key(), 30);
+            }
+        }
     }
 
     /** An operator only advises to delete a skipped claim, or a bound one of an earlier cluster that it has not taken over. */
@@ -124,7 +138,9 @@ final class VolumeUsers {
     void createAgain(Dice chance) {
         for (Stored cluster : world.truth().clusters()) {
             Content.Spec old = cluster.cluster().spec();
-            int shards = old.reach().isStandalone() || chance.chance(500) ? old.shards() : 1 + chance.below(3);
+            int drawn = old.reach().isStandalone() || chance.chance(500) ? old.shards() : 1 + chance.below(3);
+            // The data of full servers would not fit into fewer shards.
+            int shards = world.scenario().memory().isFull() ? Math.max(drawn, old.shards()) : drawn;
             Content.Spec spec = new Content.Spec(
                     World.config(world.scenario().clusters().getFirst().version()),
                     shards,

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.NoOlderCopy;
+import com.gomomento.valkey.operator.sim.check.RoomOnDisks;
 import com.gomomento.valkey.operator.sim.check.SyncedWrites;
 import com.gomomento.valkey.operator.sim.check.VolumeGoal;
 import com.gomomento.valkey.operator.sim.check.VolumesKept;
@@ -25,15 +26,18 @@ final class Volumes {
     private final PersistentVolumes volumes;
     private final VolumeUsers users;
     private final PowerCuts cuts;
+    private final FullDisks disks;
 
     Volumes(World world, Dice dice) {
         this.world = world;
         this.volumes = world.machines().installVolumes(dice.split());
         this.users = new VolumeUsers(world, volumes, dice.split());
         this.cuts = new PowerCuts(world, users);
+        this.disks = new FullDisks(world);
         SyncedWrites synced = new SyncedWrites(world.truth(), volumes);
         world.invariants().add(new NoOlderCopy(world.truth(), synced));
         world.invariants().add(new VolumesKept(world.truth(), synced));
+        world.invariants().add(new RoomOnDisks(world.truth()));
         world.api().listen(this::tell);
         users.begin();
     }
@@ -42,7 +46,8 @@ final class Volumes {
     static boolean arePartOf(Scenario scenario) {
         return scenario.clusters().stream()
                         .anyMatch(plan -> plan.data().storage().isPresent())
-                || scenario.happenings().stream().map(Happening::kind).anyMatch(Scenarios.OF_VOLUMES::contains);
+                || scenario.happenings().stream().map(Happening::kind).anyMatch(Scenarios.OF_VOLUMES::contains)
+                || scenario.has(Happening.Kind.FULL_DISK);
     }
 
     /** Returns the files that a pod mounts. */
@@ -53,6 +58,7 @@ final class Volumes {
     void strike(Happening.Kind kind, Dice dice, Users others) {
         switch (kind) {
             case WISH_STORAGE -> users.changeStorage(dice);
+            case FULL_DISK -> disks.strike(dice, others);
             case WISH_AGAIN -> users.createAgain(dice);
             case DELETE_ALL_PODS -> {
                 world.trace().tell("fault", "somebody deletes all pods");
@@ -87,6 +93,7 @@ final class Volumes {
     void heal() {
         provideVolumes();
         cuts.heal();
+        disks.heal();
         users.settle();
     }
 

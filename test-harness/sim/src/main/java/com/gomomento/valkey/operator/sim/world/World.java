@@ -37,6 +37,7 @@ final class World {
 
     private static final long TICK_MILLIS = 250;
     private static final long CALM_WRITES = 100;
+    private static final int ZONES = 3;
 
     private final Scenario scenario;
     private final Program program;
@@ -75,6 +76,12 @@ final class World {
                 .filter(probe -> probe.kind() == Probe.Kind.SECOND_AT_WRITE)
                 .isPresent();
         api.resizing(scenario.memory().resizing());
+        if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
+            api.leaveRoomForOnePod();
+        }
+        if (scenario.has(Happening.Kind.ZONES_REQUIRED)) {
+            api.divideIntoZones(machines.up(), ZONES);
+        }
         this.invariants = new Invariants(truth, scenario.operators() == 1 && !joined);
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);
@@ -86,7 +93,7 @@ final class World {
                 ? Optional.empty()
                 : Optional.of(new Backups(this, dice.split()));
         this.volumes = Volumes.arePartOf(scenario) ? Optional.of(new Volumes(this, dice.split())) : Optional.empty();
-        if (scenario.clusters().size() >= RolloutScenarios.LEAST_CLUSTERS) {
+        if (RolloutScenarios.arePartOf(scenario)) {
             invariants.add(new FewAtATime(
                     truth, api.installRollouts(RolloutScenarios.orders(scenario)), scenario.operators()));
         }

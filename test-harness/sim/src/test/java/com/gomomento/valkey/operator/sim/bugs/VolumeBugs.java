@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.bugs;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RetireVolumesRule;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -48,7 +49,13 @@ final class VolumeBugs {
                         "S30",
                         HistoricalBug.with(Map.of(RetireVolumesRule.class, new DeleteWithTheMember())),
                         VolumeBugs::deathDuringFirstFile,
-                        18));
+                        18),
+                bug(
+                        "FsyncOnAFullDisk",
+                        "S33",
+                        HistoricalBug.with(Map.of(AppendOnlyFileRule.class, new FsyncOnAFullDisk())),
+                        VolumeBugs::growthOnAFullDisk,
+                        1));
     }
 
     private static HistoricalBug bug(
@@ -66,6 +73,14 @@ final class VolumeBugs {
                                 STANDS_MILLIS + new Dice(seed).between(3_000, 6_000),
                                 Happening.Kind.KILL_MAJORITY,
                                 seed)));
+    }
+
+    private static Scenario growthOnAFullDisk(long seed) {
+        return history(1, 0, Happening.Kind.FULL_DISK)
+                .apply(seed)
+                .with(List.of(
+                        new Happening(STANDS_MILLIS, Happening.Kind.FULL_DISK, seed),
+                        new Happening(STANDS_MILLIS + 12_000, Happening.Kind.WISH_SHARDS, seed)));
     }
 
     private static LongFunction<Scenario> history(int shards, int replicas, Happening.Kind kind) {

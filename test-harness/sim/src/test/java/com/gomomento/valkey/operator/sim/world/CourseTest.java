@@ -61,7 +61,12 @@ class CourseTest {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("com.gomomento.valkey.operator.sim.run.Simulate", "--hash", Long.toString(BUSY_SEED)));
+        command.addAll(List.of(
+                "com.gomomento.valkey.operator.sim.run.Simulate",
+                "--worlds",
+                "sharded",
+                "--hash",
+                Long.toString(BUSY_SEED)));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .directory(new File("."))

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Worlds full of faults. A failure names its seed; {@code ./dev sim --seed S --trace} shows its history. */
+/** Worlds full of faults. A failure names its seed; {@code ./dev sim --worlds KIND --seed S --trace} shows its history. The kind is
+ * {@code sharded} unless the name of the test says otherwise. */
 class SeedsTest {
 
     /** The seeds up to this one run in the short part of the tests, too. */
@@ -39,7 +40,7 @@ class SeedsTest {
         return failures(seeds, Scenarios::draw);
     }
 
-    private static List<String> failures(LongStream seeds, LongFunction<Scenario> worlds) {
+    static List<String> failures(LongStream seeds, LongFunction<Scenario> worlds) {
         return seeds.parallel()
                 .mapToObj(seed -> failure(Course.run(worlds.apply(seed), false)))
                 .filter(failure -> !failure.isEmpty())
@@ -61,7 +62,7 @@ class SeedsTest {
     @Tag("long")
     @Tag("regression")
     void noSeedThatOnceFailedFailsAgain() throws IOException {
-        assertThat(failures(keptSeeds())).isEmpty();
+        assertThat(failures(keptSeeds("/kept-seeds.txt"))).isEmpty();
     }
 
     @Test
@@ -152,8 +153,8 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    private static LongStream keptSeeds() throws IOException {
-        try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream("/kept-seeds.txt"))) {
+    static LongStream keptSeeds(String resource) throws IOException {
+        try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream(resource))) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()
                             .map(line -> line.replaceAll("#.*", "").strip())

@@ -57,11 +57,12 @@
               <tempDir>failsafe-${it.execution}</tempDir>
               <!-- The file system's order differs from one checkout to the next, and scenarios share their Kubernetes. -->
               <runOrder>alphabetical</runOrder>
-              <!-- On a busy machine a limit can be missed. A second try that passes is listed as a flake, which may be a race in the operator. -->
+              <!-- SecondTry allows this only after a missed time limit. A second try that passes is listed as a flake. -->
               <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
               <properties>
                 <!-- Only classes that say so run beside others: scenarios wait most of their time. -->
                 <configurationParameters>
+                  junit.jupiter.extensions.autodetection.enabled = true
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.config.strategy = fixed
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 4

@@ -76,7 +76,7 @@ public final class Patience {
                 return seen.value().get();
             }
             if (System.nanoTime() > end) {
-                throw new ScenarioFailure(
+                throw new WaitedInVain(
                         "waited " + limit.toSeconds() + " s for " + what + ", in vain: " + seen.otherwise());
             }
             // Each look costs the API server time that the operator and the pods lack, so long waits look less often.

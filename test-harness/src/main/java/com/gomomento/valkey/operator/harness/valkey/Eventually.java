@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.valkey;
 
+import com.gomomento.valkey.operator.harness.scenario.WaitedInVain;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -20,7 +21,7 @@ public final class Eventually {
         long end = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                throw new AssertionError(what + " did not come within " + limit.toMillis() + " ms");
+                throw new WaitedInVain(what + " did not come within " + limit.toMillis() + " ms");
             }
             pause();
         }

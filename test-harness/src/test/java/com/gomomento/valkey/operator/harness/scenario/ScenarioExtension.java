@@ -48,7 +48,7 @@ final class ScenarioExtension implements ParameterResolver, AfterTestExecutionCa
         if (context.getExecutionException().isPresent() || !wrong.isEmpty()) {
             System.out.println(Timeline.of(scenario));
         }
-        if (context.getExecutionException().isEmpty() && !wrong.isEmpty()) {
+        if (!wrong.isEmpty()) {
             throw new ScenarioFailure(String.join("; ", wrong));
         }
     }

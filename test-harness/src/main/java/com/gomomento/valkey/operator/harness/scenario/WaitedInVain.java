@@ -1,0 +1,15 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+/** Something did not come within a test's limit. A busy machine can be the cause, which it can't be of any other failure. */
+public final class WaitedInVain extends AssertionError {
+
+    /** Begins the description of a wait for data. If such a wait fails, the data is lost. */
+    public static final String FOR_DATA = "DATA: ";
+
+    private static final long serialVersionUID = 1;
+
+    /** With a sentence that names what was waited for, and what was seen last. */
+    public WaitedInVain(String message) {
+        super(message);
+    }
+}

@@ -45,7 +45,7 @@ test_named() {
     use_instance "$NAME-test"
     prepare_integration_tests
     prepare_parts operator
-    # Soak fails for a reason that its second run need not meet, because it is random.
+    # For Soak, a missed time limit is a cluster that has not come back.
     [ "$*" != Soak ] || reruns=(-Dit.reruns=0)
     maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false "${reruns[@]}"
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"

@@ -11,7 +11,7 @@ REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}")
 CI_GROUPS=("group features" "group upgrades" "group parts" "${OLDER_TOURS[0]}")
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
-# "soak" --minutes and --seed.
+# "soak" its options.
 command_test() {
     local tier start passed
     if [ "${1:-}" = --kubernetes ]; then
@@ -209,18 +209,29 @@ test_mutation() {
     say "mutation: the report is $ROOT/core/target/pit-reports/index.html"
 }
 
-# test_soak [--minutes M] [--seed S]: the seed repeats the wishes and faults, though not the machine's own timing.
+# test_soak [--list | --seed S] [--minutes M] [--days D]: the seed repeats a week, though not the machine's own timing.
 test_soak() {
-    export VALKEY_OPERATOR_SOAK_MINUTES=10
+    has_conda || die "test soak needs Valkey 9 and SeaweedFS from conda-forge: put micromamba, mamba or conda on the PATH"
     while [ $# -gt 0 ]; do
-        [[ "${2:-}" =~ ^[0-9]{1,9}$ ]] || die "test soak: '$1' takes a whole number, not '${2:-}'"
         case $1 in
-            --minutes) VALKEY_OPERATOR_SOAK_MINUTES=$2 ;;
-            --seed) export VALKEY_OPERATOR_IT_SEED=$2 ;;
-            *) die "test soak: no '$1'; there are --minutes M and --seed S" ;;
+            --list)
+                export VALKEY_OPERATOR_SOAK_LIST=1
+                shift
+                continue
+                ;;
+            --minutes) export VALKEY_OPERATOR_SOAK_MINUTES=${2:-} ;;
+            --seed) export VALKEY_OPERATOR_SOAK_SEED=${2:-} ;;
+            --days)
+                [[ "${2:-}" =~ ^[1-7]$ ]] || die "test soak: --days is '${2:-}', allowed is 1 to 7"
+                export VALKEY_OPERATOR_SOAK_DAYS=$2
+                ;;
+            *) die "test soak: no '$1'; there are --list, --seed S, --minutes M and --days D" ;;
         esac
+        [[ "${2:-}" =~ ^[0-9]{1,9}$ ]] || die "test soak: '$1' takes a whole number, not '${2:-}'"
         shift 2
     done
+    [ -z "${VALKEY_OPERATOR_SOAK_LIST:-}" ] || [ -z "${VALKEY_OPERATOR_SOAK_SEED:-}${VALKEY_OPERATOR_SOAK_MINUTES:-}" ] ||
+        die "test soak: --list runs the listed seeds to their end, so it takes neither --seed nor --minutes"
     test_named Soak
 }
 

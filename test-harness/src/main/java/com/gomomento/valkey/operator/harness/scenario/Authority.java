@@ -97,6 +97,15 @@ public final class Authority {
         return shell(folder, "openssl pkey " + options, key);
     }
 
+    /** For a client that trusts this CA and has no certificate. */
+    public SSLContext trusted() {
+        try {
+            return trusting(root);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new ScenarioFailure("openssl has made a CA that Java can't read", e);
+        }
+    }
+
     /** For a client that trusts these CAs and has no certificate. */
     public static SSLContext trusting(String authorities) throws GeneralSecurityException, IOException {
         return client(new TlsFiles("", "", authorities));

@@ -94,11 +94,16 @@ public final class Bench implements AutoCloseable {
         return machines;
     }
 
-    /** Waits until the namespaces of all scenarios are gone, and disconnects. */
+    /** Waits until the namespaces of all scenarios are gone. */
+    public void awaitCleanUp() {
+        Patience.untilNone(CLEAN_UP, "all namespaces of the scenarios to be gone", this::leftNamespaces);
+    }
+
+    /** Waits for the clean-up, and disconnects. */
     @Override
     public void close() {
         try {
-            Patience.untilNone(CLEAN_UP, "all namespaces of the scenarios to be gone", this::leftNamespaces);
+            awaitCleanUp();
         } finally {
             log.close();
             client.close();

@@ -79,6 +79,29 @@ public final class Machines {
         HostProcesses.signal(Signal.CONT, processes.daemon("apiserver"));
     }
 
+    /** Makes a file that takes all room on a volume of the StorageClass {@link #DISK}. */
+    public void fill(String node, Path file) {
+        // The check of the device keeps a wrong path from filling the disk of this machine.
+        inNode(node, """
+                df --output=source "${0%/*}" | grep -q '^/dev/loop'
+                fallocate -l "$(df --output=avail -B1 "${0%/*}" | tail -1)" "$0" || true
+                dd if=/dev/zero of="$0" bs=4k count=10000 oflag=append,sync conv=notrunc || true
+                """, file);
+    }
+
+    /** Ends {@link #fill}, if the volume is still there. */
+    public void remove(String node, Path file) {
+        inNode(node, "rm -f \"$0\"", file);
+    }
+
+    private void inNode(String node, String script, Path file) {
+        String containerd = processes.daemon(node + "-containerd").getFirst().toString();
+        HostCommand.run(
+                LIMIT_SECONDS,
+                List.of("nsenter", "--mount", "--target", containerd, "--", "sh", "-ec", script, file.toString()),
+                "");
+    }
+
     /** Imports an image archive on every node. */
     public void loadImage(Path archive) {
         run("load-image", archive.toString());

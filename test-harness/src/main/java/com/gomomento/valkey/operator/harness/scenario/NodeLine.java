@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * One line of {@code CLUSTER NODES}: what one node believes of another, or says of itself.
@@ -38,13 +39,24 @@ public record NodeLine(
 
     /** How many slots the line gives to the node. */
     public int slotCount() {
-        return slots.stream()
-                .map(range -> range.split("-"))
-                .mapToInt(ends -> Integer.parseInt(ends[ends.length - 1]) - Integer.parseInt(ends[0]) + 1)
-                .sum();
+        return (int) slotNumbers().count();
     }
 
-    static NodeLine parse(String line) {
+    /** The slots that the line gives to the node. */
+    public IntStream slotNumbers() {
+        return slots.stream()
+                .map(range -> range.split("-"))
+                .flatMapToInt(ends ->
+                        IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])));
+    }
+
+    /** The node's IP address; empty if it is not known. */
+    public String ip() {
+        return address.substring(0, address.lastIndexOf(':', address.indexOf('@')));
+    }
+
+    /** Reads one line. */
+    public static NodeLine parse(String line) {
         String[] fields = line.split(" ", -1);
         if (fields.length < FIXED_FIELDS) {
             throw new ScenarioFailure("a line of CLUSTER NODES has " + fields.length + " fields: " + line);

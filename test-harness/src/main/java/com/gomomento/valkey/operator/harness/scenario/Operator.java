@@ -3,8 +3,13 @@ package com.gomomento.valkey.operator.harness.scenario;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** The operator as shipped in {@code deploy}: its own service account, only the shipped rights, one Deployment for all. */
 public final class Operator {
@@ -14,6 +19,8 @@ public final class Operator {
 
     /** Its Deployment. */
     public static final String DEPLOYMENT = "valkey-operator";
+
+    private static final String LAST_RELEASE = "docker.io/local/valkey-operator:5df8ce65";
 
     private static final Duration START = Duration.ofSeconds(90);
 
@@ -42,6 +49,33 @@ public final class Operator {
                 "apply",
                 "-f",
                 cluster.repository().resolve("deploy/operator.yaml").toString());
+        awaitRollout();
+    }
+
+    /** Puts the image and the CRDs of commit 5df8ce65 in place of today's, until {@link #install}. */
+    public void installLastRelease(Machines machines) {
+        Path release = Path.of(
+                Objects.requireNonNull(System.getenv("VALKEY_OPERATOR_IT_RELEASED"), "run this with ./dev test it"));
+        machines.loadImage(release.resolve("image.tar"));
+        scale(0);
+        try {
+            String manifest = Files.readString(release.resolve("deploy/operator.yaml"))
+                    .replaceFirst("image: .*", "image: " + LAST_RELEASE);
+            Path file = Files.writeString(cluster.stateFolder().resolve("tmp/last-release.yaml"), manifest);
+            kubectl.run("apply", "-f", release.resolve("deploy/crds").toString(), "-f", file.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        awaitRollout();
+        String image = pods().getFirst().getSpec().getContainers().getFirst().getImage();
+        if (!image.equals(LAST_RELEASE)) {
+            throw new ScenarioFailure("the operator runs " + image + " instead of " + LAST_RELEASE);
+        }
+    }
+
+    /** The old pod alone would pass for a running operator while its successor is not made yet. */
+    private void awaitRollout() {
+        kubectl.run("-n", NAMESPACE, "rollout", "status", "deployment/" + DEPLOYMENT, "--timeout=120s");
         awaitRunning(1);
     }
 

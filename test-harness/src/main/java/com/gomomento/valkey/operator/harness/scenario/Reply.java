@@ -40,6 +40,17 @@ public sealed interface Reply {
         };
     }
 
+    /** Any reply as a text, with arrays in brackets. */
+    default String words() {
+        return switch (this) {
+            case Items(List<Reply> values) ->
+                values.stream().map(Reply::words).toList().toString();
+            case Nothing _ -> "nil";
+            case Failure(String error) -> error;
+            case Text _, Amount _ -> text();
+        };
+    }
+
     /**
      * The values of an {@link Items}.
      *

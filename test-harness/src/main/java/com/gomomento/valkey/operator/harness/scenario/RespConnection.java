@@ -46,11 +46,16 @@ public final class RespConnection implements AutoCloseable {
 
     /** As {@link #open(String, Duration)}, with this login and encryption. The certificate must cover {@code host} if that is a name. */
     public static RespConnection open(String host, Door door, Duration patience) throws IOException {
-        RespConnection connection = open(host, PORT, patience);
+        return open(host, PORT, door, patience);
+    }
+
+    /** As {@link #open(String, Door, Duration)}, at another port. */
+    public static RespConnection open(String host, int port, Door door, Duration patience) throws IOException {
+        RespConnection connection = open(host, port, patience);
         try {
             if (door.tls().isPresent()) {
                 SSLSocket secure = (SSLSocket)
-                        door.tls().get().getSocketFactory().createSocket(connection.socket, host, PORT, true);
+                        door.tls().get().getSocketFactory().createSocket(connection.socket, host, port, true);
                 SSLParameters verifying = secure.getSSLParameters();
                 verifying.setEndpointIdentificationAlgorithm(host.contains(".svc.") ? "HTTPS" : "");
                 secure.setSSLParameters(verifying);

@@ -89,7 +89,7 @@ public record ServerView(
     }
 
     /** Its line about itself. */
-    NodeLine self() {
+    public NodeLine self() {
         return Optional.ofNullable(nodes.get(id)).orElseThrow(() -> new ScenarioFailure(pod + " does not list itself"));
     }
 

@@ -117,7 +117,9 @@ public final class ValkeyClusterHandle {
         return pods().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null
                         && pod.getStatus() != null
-                        && "Running".equals(pod.getStatus().getPhase()))
+                        && "Running".equals(pod.getStatus().getPhase())
+                        // After a power cut, a pod may be Running for a moment and have no address.
+                        && pod.getStatus().getPodIP() != null)
                 .toList();
     }
 

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
-import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
+import com.gomomento.valkey.operator.harness.valkey.Release;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +81,12 @@ class ImportIT {
         MoverCluster.ok(seed, "CONFIG", "SET", "cluster-announce-hostname", "shop.invalid");
         MoverCluster.ok(seed, "CONFIG", "SET", "cluster-announce-client-port", "1");
         MoverCluster.ok(other, "CONFIG", "SET", "cluster-announce-hostname", other.ip());
-        MoverCluster.ok(other, "CONFIG", "SET", "cluster-announce-client-ipv4", seed.ip().replaceFirst("\\d+$", "254"));
+        MoverCluster.ok(
+                other,
+                "CONFIG",
+                "SET",
+                "cluster-announce-client-ipv4",
+                seed.ip().replaceFirst("\\d+$", "254"));
         Eventually.holds(
                 "the announcements",
                 Duration.ofSeconds(30),

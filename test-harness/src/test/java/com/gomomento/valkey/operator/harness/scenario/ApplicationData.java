@@ -83,7 +83,7 @@ final class ApplicationData {
             for (String tag : TAGS) {
                 Map<String, String> found = new TreeMap<>();
                 for (String command : READS.keySet()) {
-                    found.put(command, words(call(client, tag, command)));
+                    found.put(command, call(client, tag, command).words());
                 }
                 assertThat(found).as("DATA: the keys with the hash tag " + tag).isEqualTo(READS);
             }
@@ -94,15 +94,5 @@ final class ApplicationData {
 
     private static Reply call(ClusterClient client, String tag, String command) throws IOException {
         return client.call(PATIENCE, tag, command.replace("#", "{" + tag + "}").split(" ", -1));
-    }
-
-    private static String words(Reply reply) {
-        return switch (reply) {
-            case Reply.Items(List<Reply> values) ->
-                values.stream().map(ApplicationData::words).toList().toString();
-            case Reply.Nothing _ -> "nil";
-            case Reply.Failure(String error) -> error;
-            case Reply.Text _, Reply.Amount _ -> reply.text();
-        };
     }
 }

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The ValkeyBackups, stores and movers of one scenario, as its user sees them. */
-record Backups(Scenario scenario) {
-    static final Duration LIMIT = Duration.ofMinutes(4);
+public record Backups(Scenario scenario) {
+    /** How long a backup may take. */
+    public static final Duration LIMIT = Duration.ofMinutes(4);
 
     /** The address of the test machine in the pods' network. */
     private static final String MACHINE = "10.244.0.1";
@@ -22,12 +23,17 @@ record Backups(Scenario scenario) {
     private static final String CREDENTIALS = "s3";
 
     /** Starts an S3 server that pods can reach. */
-    static SeaweedFs s3Server(Path folder) {
+    public static SeaweedFs s3Server(Path folder) {
         return new SeaweedFs(folder, MACHINE, Optional.empty());
     }
 
     /** Returns a store in that server. */
     Map<String, Object> s3(SeaweedFs server) {
+        return s3(server, "/shop/valkey/");
+    }
+
+    /** Like {@link #s3(SeaweedFs)}, for a server that several scenarios share. */
+    public Map<String, Object> s3(SeaweedFs server, String prefix) {
         secretKey(SeaweedFs.SECRET_KEY);
         return Map.of(
                 "s3",
@@ -35,7 +41,7 @@ record Backups(Scenario scenario) {
                         "bucket",
                         SeaweedFs.BUCKET,
                         "prefix",
-                        "/shop/valkey/",
+                        prefix,
                         "endpoint",
                         server.endpoint(),
                         "credentialsSecretRef",
@@ -74,7 +80,7 @@ record Backups(Scenario scenario) {
     }
 
     /** Creates a ValkeyBackup. */
-    void ask(String name, String cluster) {
+    public void ask(String name, String cluster) {
         scenario.history().note("create ValkeyBackup " + name);
         scenario.bench()
                 .client()
@@ -99,11 +105,13 @@ record Backups(Scenario scenario) {
                 () -> status(name, field).contains(text) ? List.of() : List.of(get("valkeybackup/" + name, ".status")));
     }
 
-    String status(String name, String field) {
+    /** Returns a field of a ValkeyBackup's status. */
+    public String status(String name, String field) {
         return get("valkeybackup/" + name, ".status." + field);
     }
 
-    List<String> names() {
+    /** Returns the names of all ValkeyBackups. */
+    public List<String> names() {
         return List.of(get("valkeybackups", ".items[*].metadata.name").split(" "));
     }
 

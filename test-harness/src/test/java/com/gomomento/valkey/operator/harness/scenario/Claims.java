@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The PersistentVolumeClaims of one cluster, as its user sees them. */
-record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
+public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
 
-    static final Duration LIMIT = Duration.ofMinutes(4);
+    /** How long a start from a volume may take. */
+    public static final Duration LIMIT = Duration.ofMinutes(4);
 
     /** With {@code Always}, a test need not wait a second before it may expect a write to last. */
     static final Map<String, Object> STORAGE = Map.of("size", "256Mi", "fsync", "Always");
@@ -33,14 +34,15 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Returns the name of the claim that a pod mounts; empty if it has none. */
-    static Optional<String> of(Pod pod) {
+    public static Optional<String> of(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .flatMap(volume -> Stream.ofNullable(volume.getPersistentVolumeClaim()))
                 .map(PersistentVolumeClaimVolumeSource::getClaimName)
                 .findFirst();
     }
 
-    List<PersistentVolumeClaim> all() {
+    /** Returns all claims with the cluster's label. */
+    public List<PersistentVolumeClaim> all() {
         return scenario.bench()
                 .client()
                 .persistentVolumeClaims()
@@ -85,7 +87,7 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Deletes the ValkeyCluster, and waits until its pods are gone. */
-    void deleteCluster() {
+    public void deleteCluster() {
         Set<String> pods = cluster.podNames();
         cluster.delete();
         awaitGone(pods);
@@ -98,15 +100,15 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
         awaitGone(pods);
     }
 
-    /** Returns the last part of the append-only file of a pod on the local StorageClass. */
-    Path lastFile(Pod pod) throws IOException {
+    /** Returns the folder of a pod's volume, on its Kubernetes node. */
+    public Path folder(Pod pod) {
         String volume = all().stream()
                 .filter(claim -> of(pod).equals(Optional.of(claim.getMetadata().getName())))
                 .findFirst()
                 .orElseThrow()
                 .getSpec()
                 .getVolumeName();
-        Path folder = Path.of(scenario.bench()
+        return Path.of(scenario.bench()
                 .client()
                 .persistentVolumes()
                 .withName(volume)
@@ -114,7 +116,11 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
                 .getSpec()
                 .getLocal()
                 .getPath());
-        try (Stream<Path> files = Files.list(folder.resolve("appendonlydir"))) {
+    }
+
+    /** Returns the last part of the append-only file of a pod on the local StorageClass. */
+    Path lastFile(Pod pod) throws IOException {
+        try (Stream<Path> files = Files.list(folder(pod).resolve("appendonlydir"))) {
             return files.filter(file -> file.toString().endsWith(".incr.aof"))
                     .max(Comparator.naturalOrder())
                     .orElseThrow();
@@ -122,7 +128,7 @@ record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     /** Returns the message of a condition; empty without it. */
-    String condition(String type) {
+    public String condition(String type) {
         return new Backups(scenario).condition(cluster, type);
     }
 }

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FormatThreeIT {
 
     private static final Duration LIMIT = Claims.LIMIT;
-    private static final String IMAGE = "docker.io/local/valkey-operator:5df8ce65";
 
     @TempDir
     private Path folder = Path.of(".");
@@ -37,7 +34,7 @@ class FormatThreeIT {
 
     @Test
     void clustersVolumesAndBackupsOpenWhole(Scenario scenario) throws IOException, GeneralSecurityException {
-        installTheRelease(scenario);
+        scenario.bench().operator().installLastRelease(scenario.bench().machines());
         Backups backups = new Backups(scenario);
         Authority ca = Authority.root(folder.resolve("ca"));
         Map<String, Object> standalone = Map.of("mode", "Standalone");
@@ -54,7 +51,6 @@ class FormatThreeIT {
         Set<String> jobsPods = jobs.cluster().podNames();
 
         scenario.bench().operator().install();
-        awaitRollout(scenario);
         for (Claims claims : List.of(shop, jobs)) {
             Patience.until(
                     LIMIT,
@@ -76,47 +72,6 @@ class FormatThreeIT {
             new ApplicationData(claims.cluster()).assertAll();
             assertThat(claims.condition("DataLost")).isEmpty();
         }
-    }
-
-    private void installTheRelease(Scenario scenario) throws IOException {
-        Path release = Path.of(
-                Objects.requireNonNull(System.getenv("VALKEY_OPERATOR_IT_RELEASED"), "run this with ./dev test it"));
-        scenario.bench().machines().loadImage(release.resolve("image.tar"));
-        scenario.bench().operator().scale(0);
-        String manifest =
-                Files.readString(release.resolve("deploy/operator.yaml")).replaceFirst("image: .*", "image: " + IMAGE);
-        scenario.bench()
-                .kubectl()
-                .run(
-                        "apply",
-                        "-f",
-                        release.resolve("deploy/crds").toString(),
-                        "-f",
-                        Files.writeString(folder.resolve("operator.yaml"), manifest)
-                                .toString());
-        awaitRollout(scenario);
-        assertThat(scenario.bench()
-                        .operator()
-                        .pods()
-                        .getFirst()
-                        .getSpec()
-                        .getContainers()
-                        .getFirst()
-                        .getImage())
-                .isEqualTo(IMAGE);
-    }
-
-    private static void awaitRollout(Scenario scenario) {
-        scenario.bench()
-                .kubectl()
-                .run(
-                        "-n",
-                        Operator.NAMESPACE,
-                        "rollout",
-                        "status",
-                        "deployment/" + Operator.DEPLOYMENT,
-                        "--timeout=120s");
-        scenario.bench().operator().awaitRunning(1);
     }
 
     private static Claims create(

@@ -47,7 +47,7 @@ class PowerCutIT {
         Pod stranded = pair.member(0, true);
         Machines machines = scenario.bench().machines();
 
-        try (Writer writer = shop.startWriter(() -> addresses(shop))) {
+        try (Writer writer = shop.startWriter()) {
             try {
                 stopInResharding(scenario, growing);
                 cutPowerTwice(scenario);
@@ -194,13 +194,8 @@ class PowerCutIT {
         assertThat(pair.view().conditions()).contains("DataLost=True");
     }
 
-    /** After a power cut, a pod may be Running for a moment and have no address. */
-    private static List<String> addresses(ValkeyClusterHandle cluster) {
-        return cluster.addresses().stream().filter(Objects::nonNull).toList();
-    }
-
     private static Reply call(ValkeyClusterHandle cluster, String... command) throws IOException {
-        try (ClusterClient client = new ClusterClient(() -> addresses(cluster), Door.USUAL)) {
+        try (ClusterClient client = new ClusterClient(cluster::addresses, Door.USUAL)) {
             return client.call(LIMIT, command[1], command);
         }
     }

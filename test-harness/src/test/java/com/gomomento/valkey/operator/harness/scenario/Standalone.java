@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A ValkeyCluster with {@code mode: Standalone}, as its clients and its user see it. */
-record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door door) {
+public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door door) {
 
     static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration ANSWER = Duration.ofSeconds(2);
@@ -64,7 +64,7 @@ record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door door) {
     void awaitKey(String service, String key) {
         Patience.until(
                 LIMIT,
-                key + " at " + service,
+                WaitedInVain.FOR_DATA + key + " at " + service,
                 () -> call(host(service), "GET", key).equals(new Reply.Text(key)));
     }
 
@@ -106,7 +106,7 @@ record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door door) {
     }
 
     /** Waits until it is Active, the servers have the roles that the Services claim, and kube-proxy has caught up. */
-    void settled() {
+    public void settled() {
         Patience.untilNone(LIMIT, cluster.name() + " to settle", () -> {
             List<String> problems = new ArrayList<>(scenario.check(cluster).state());
             problems.addAll(scenario.check(cluster).count());

@@ -1,0 +1,59 @@
+package com.gomomento.valkey.operator.harness.week;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/**
+ * One day of one cluster.
+ *
+ * @param fault empty on a day on which nothing goes wrong
+ * @param afterPods the fault comes when the operation has started so many pods
+ * @param delay and this much later
+ * @param pick chooses the victim, and other details
+ */
+record Day(Shape before, Operation operation, Optional<Fault> fault, int afterPods, Duration delay, int pick) {
+
+    static Day draw(Shape before, Operation operation, Fault fault, Random random) {
+        int pods = operation.newPods(before);
+        int mostMillis = random.nextBoolean() ? 500 : 4_000;
+        return new Day(
+                before,
+                operation,
+                Optional.of(fault),
+                pods == 0 ? 0 : 1 + random.nextInt(pods),
+                Duration.ofMillis(random.nextInt(mostMillis)),
+                random.nextInt(Integer.MAX_VALUE));
+    }
+
+    static Day quiet(Shape before, Operation operation) {
+        return new Day(before, operation, Optional.empty(), 0, Duration.ZERO, 0);
+    }
+
+    Shape after() {
+        return operation.after(before);
+    }
+
+    boolean has(Fault kind) {
+        return fault.equals(Optional.of(kind));
+    }
+
+    /** Returns one of some things. Choices with different names are independent of each other. */
+    <T> T choose(String choice, List<T> things) {
+        return things.get(new SplittableRandom(31L * pick + choice.hashCode()).nextInt(things.size()));
+    }
+
+    /** True if the disk is full before the operation begins. The last release of the operator is spared that. */
+    boolean beginsWithFullDisk() {
+        return has(Fault.FULL_DISK)
+                && operation != Operation.UPGRADE_OPERATOR
+                && (operation.movesData() || choose("early", List.of(true, true, false)));
+    }
+
+    @Override
+    public String toString() {
+        return operation + fault.map(kind -> " with " + kind).orElse("");
+    }
+}

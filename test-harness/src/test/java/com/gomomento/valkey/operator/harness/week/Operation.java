@@ -1,0 +1,92 @@
+package com.gomomento.valkey.operator.harness.week;
+
+/** What a user does on one day. Most operations only lead to another {@link Shape}; {@link Tenant} does the rest. */
+enum Operation {
+    ADD_SHARD,
+    REMOVE_SHARD,
+    ADD_REPLICA,
+    REMOVE_REPLICA,
+    /** Changes a directive that servers take at run time. */
+    SET_DIRECTIVE,
+    /** Changes a directive that needs new pods. */
+    ROLL,
+    UPGRADE_VALKEY,
+    RESIZE,
+    CHANGE_ZONES,
+    CHANGE_USERS,
+    ROTATE_CREDENTIALS,
+    RENEW_CERTIFICATE,
+    SWITCH_OUTSIDE,
+    SWITCH_VOLUMES,
+    /** Enlarges the volumes, and changes {@code fsync}. */
+    CHANGE_STORAGE,
+    TAKE_BACKUP,
+    /** Deletes the cluster, and goes on with a new one from the last backup. */
+    RESTORE,
+    /** Goes on with a new cluster that imports the old one. */
+    IMPORT,
+    /** Deletes the cluster, and applies the same manifest again. */
+    RECREATE,
+    /** Mistypes {@code configRef} in an edit that also gives up volumes, replicas and backups. */
+    WRONG_EDIT,
+    /** Deletes the ValkeyConfig, or writes rubbish into the TLS Secret. */
+    BREAK_INPUT,
+    /** Names an image that does not exist. */
+    WRONG_IMAGE,
+    PAUSE,
+    /** Replaces the last release of the operator with today's. Only the first day of a week has it, for all clusters. */
+    UPGRADE_OPERATOR;
+
+    boolean suits(Shape shape) {
+        boolean hasSubject = switch (this) {
+            case UPGRADE_VALKEY -> shape.has(Feature.VALKEY_8);
+            case CHANGE_ZONES -> shape.has(Feature.ZONES);
+            case CHANGE_USERS -> shape.has(Feature.USERS);
+            case RENEW_CERTIFICATE -> shape.has(Feature.TLS);
+            case CHANGE_STORAGE, RECREATE -> shape.has(Feature.VOLUMES);
+            case TAKE_BACKUP, RESTORE -> shape.has(Feature.BACKUPS);
+            default -> true;
+        };
+        return hasSubject && after(shape).isAllowed();
+    }
+
+    Shape after(Shape shape) {
+        Shape next = switch (this) {
+            case ADD_SHARD -> shape.plus(1, 0);
+            case REMOVE_SHARD -> shape.plus(-1, 0);
+            case ADD_REPLICA -> shape.plus(0, 1);
+            case REMOVE_REPLICA -> shape.plus(0, -1);
+            case UPGRADE_VALKEY -> shape.with(Feature.VALKEY_8, false);
+            case SWITCH_OUTSIDE -> shape.switching(Feature.OUTSIDE);
+            case SWITCH_VOLUMES -> shape.switching(Feature.VOLUMES);
+            case CHANGE_STORAGE -> shape.switching(Feature.FSYNC_ALWAYS);
+            default -> shape;
+        };
+        return next.noting(this);
+    }
+
+    /** True if another ValkeyCluster has the data afterwards. The application stops meanwhile. */
+    boolean movesData() {
+        return this == RESTORE || this == IMPORT || this == RECREATE;
+    }
+
+    /** True if the user takes it back after the fault. */
+    boolean isTakenBack() {
+        return makesInvalid() || this == WRONG_IMAGE || this == PAUSE;
+    }
+
+    boolean makesInvalid() {
+        return this == WRONG_EDIT || this == BREAK_INPUT;
+    }
+
+    /** Returns how many pods it starts at least, so that a fault can come after any of them. */
+    int newPods(Shape before) {
+        return switch (this) {
+            case ADD_SHARD, ADD_REPLICA -> after(before).pods() - before.pods();
+            case ROLL, UPGRADE_VALKEY, CHANGE_ZONES, SWITCH_VOLUMES, RECREATE -> before.pods();
+            case RESTORE, IMPORT -> before.pods() + 1;
+            case TAKE_BACKUP, WRONG_IMAGE -> 1;
+            default -> 0;
+        };
+    }
+}

@@ -1,0 +1,93 @@
+package com.gomomento.valkey.operator.harness.week;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * All that a seed decides. Only the machine's own timing differs between two runs.
+ *
+ * @param clusters for each cluster its days. The clusters share a Kubernetes, and go through each day together.
+ */
+record Week(long seed, List<List<Day>> clusters) {
+
+    static final int CLUSTERS = 4;
+    static final int DAYS = 7;
+
+    static Week draw(long seed) {
+        // The first numbers of Random hardly differ between neighbouring seeds.
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        List<Shape> shapes = shapes(random);
+        boolean upgrades = random.nextInt(5) < 2;
+        List<List<Day>> clusters =
+                shapes.stream().<List<Day>>map(_ -> new ArrayList<>()).toList();
+        for (int day = 0; day < DAYS; day++) {
+            Fault ofDay = pick(Arrays.stream(Fault.values()), random);
+            for (int i = 0; i < CLUSTERS; i++) {
+                Shape shape = shapes.get(i);
+                List<Day> days = clusters.get(i);
+                Operation operation =
+                        upgrades && day == 0 ? Operation.UPGRADE_OPERATOR : operation(shape, days, random);
+                Fault fault = ofDay.isShared()
+                        ? ofDay
+                        : pick(
+                                Arrays.stream(Fault.values())
+                                        .filter(kind -> !kind.isShared() && kind.suits(shape, operation)),
+                                random);
+                days.add(Day.draw(shape, operation, fault, random));
+                shapes.set(i, operation.after(shape));
+            }
+        }
+        return new Week(seed, clusters);
+    }
+
+    private static List<Shape> shapes(Random random) {
+        boolean twoOperators = random.nextBoolean();
+        int sharing = pick(Stream.of(0, 2, 3), random);
+        List<Shape> shapes = new ArrayList<>();
+        for (int i = 0; i < CLUSTERS; i++) {
+            shapes.add(Shape.draw(random)
+                    .with(Feature.TWO_OPERATORS, twoOperators)
+                    .with(Feature.SHARED_CONFIG, i < sharing));
+        }
+        return shapes;
+    }
+
+    /** No cluster has an operation twice in a week, so that more of them meet. */
+    private static Operation operation(Shape shape, List<Day> earlier, Random random) {
+        return pick(
+                Arrays.stream(Operation.values())
+                        .filter(operation -> operation != Operation.UPGRADE_OPERATOR && operation.suits(shape))
+                        .filter(operation -> earlier.stream().noneMatch(day -> day.operation() == operation)),
+                random);
+    }
+
+    private static <T> T pick(Stream<T> choices, Random random) {
+        List<T> all = choices.toList();
+        return all.get(random.nextInt(all.size()));
+    }
+
+    /** Returns the beginning of this week. */
+    Week firstDays(int days) {
+        return new Week(seed, clusters.stream().map(all -> all.subList(0, days)).toList());
+    }
+
+    int days() {
+        return clusters.getFirst().size();
+    }
+
+    boolean beginsWithLastRelease() {
+        return clusters.getFirst().getFirst().operation() == Operation.UPGRADE_OPERATOR;
+    }
+
+    int operators() {
+        return clusters.getFirst().getFirst().before().has(Feature.TWO_OPERATORS) ? 2 : 1;
+    }
+
+    Stream<Day> allDays() {
+        return clusters.stream().flatMap(List::stream);
+    }
+}

@@ -1,0 +1,207 @@
+package com.gomomento.valkey.operator.harness.week;
+
+import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
+import com.gomomento.valkey.operator.harness.scenario.Authority;
+import com.gomomento.valkey.operator.harness.scenario.Bench;
+import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.Scenario;
+import com.gomomento.valkey.operator.harness.scenario.Timeline;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.BiConsumer;
+
+/** Plays one {@link Week}. Its clusters go through each phase of a day together. One that fails leaves the week, and the others go on. */
+final class WeekRun {
+
+    private final Week week;
+    private final Bench bench;
+    private final SeaweedFs s3;
+    private final Coverage coverage;
+    private final Path folder;
+    private final SortedMap<Integer, TenantRun> runs = new ConcurrentSkipListMap<>();
+    private final List<String> failures = new CopyOnWriteArrayList<>();
+    private final List<BaseConfig> bases = new ArrayList<>();
+
+    /** {@code folder} gets the timelines of the clusters that fail. */
+    WeekRun(Week week, Bench bench, SeaweedFs s3, Coverage coverage, Path folder) {
+        this.week = week;
+        this.bench = bench;
+        this.s3 = s3;
+        this.coverage = coverage;
+        this.folder = folder;
+    }
+
+    /** Returns a sentence for each failure. */
+    List<String> run(Path scratch) {
+        try {
+            if (week.beginsWithLastRelease()) {
+                bench.operator().installLastRelease(bench.machines());
+            }
+            bench.operator().scale(week.operators());
+            setUp(scratch);
+            each((_, run) -> run.form());
+            for (int day = 0; day < week.days(); day++) {
+                play(day);
+            }
+            restoreLastBackups();
+            each((_, run) -> run.endWeek());
+            bench.audit().takeForbidden().forEach(request -> failures.add("the operator lacks a right: " + request));
+        } finally {
+            runs.values().forEach(TenantRun::close);
+            bases.forEach(BaseConfig::close);
+            bench.operator().install();
+            bench.awaitCleanUp();
+        }
+        return List.copyOf(failures);
+    }
+
+    private void setUp(Path scratch) {
+        for (int i = 0; i < Week.CLUSTERS; i++) {
+            Day first = week.clusters().get(i).getFirst();
+            Scenario scenario = bench.begin("week-" + i);
+            // Those that share one come first.
+            if (i == 0 || !first.before().has(Feature.SHARED_CONFIG)) {
+                bases.add(new BaseConfig(bench.client(), scenario.namespace() + "-base"));
+            }
+            Authority authority = Authority.root(scratch.resolve(scenario.namespace()));
+            runs.put(i, new TenantRun(new Tenant(scenario, first.before(), bases.getLast(), s3, authority), first));
+            say("cluster " + i + " is " + first.before());
+        }
+    }
+
+    private void play(int day) {
+        Instant begin = Instant.now();
+        each((i, run) -> run.prepare(week.clusters().get(i).get(day)));
+        if (day == 0 && week.beginsWithLastRelease()) {
+            bench.operator().install();
+            bench.operator().scale(week.operators());
+        }
+        Day first = week.clusters().getFirst().get(day);
+        if (first.fault().orElseThrow().isShared()) {
+            each((_, run) -> run.begin());
+            strikeAll(first);
+        } else {
+            each((_, run) -> {
+                run.begin();
+                run.strike();
+            });
+        }
+        each((i, run) -> end("day " + (day + 1), i, run, begin));
+    }
+
+    /** A backup counts only if it restores, so each cluster that has one ends the week with that. */
+    private void restoreLastBackups() {
+        Instant begin = Instant.now();
+        each((i, run) -> {
+            Shape shape = run.tenant().specs().shape();
+            if (Operation.RESTORE.suits(shape) && run.day().operation() != Operation.RESTORE) {
+                run.prepare(Day.quiet(shape, Operation.RESTORE));
+                run.begin();
+                end("last day", i, run, begin);
+            }
+        });
+    }
+
+    private void end(String day, int cluster, TenantRun run, Instant begin) {
+        int lost = run.end();
+        coverage.add(run.day());
+        say(day + ", cluster " + cluster + ": " + run.day() + " has passed after "
+                + Duration.between(begin, Instant.now()).toSeconds() + " s, and cost " + lost + " of "
+                + run.acknowledged() + " changes");
+    }
+
+    /** Does a fault that hits all clusters, at the moment that one of them has drawn. */
+    private void strikeAll(Day day) {
+        if (runs.isEmpty()) {
+            return;
+        }
+        day.choose("leader", List.copyOf(runs.values())).awaitMoment();
+        Fault fault = day.fault().orElseThrow();
+        List<String> nodes = bench.cluster().nodes();
+        switch (fault) {
+            case STORE_DOWN -> {
+                tellAll("the store is down");
+                s3.kill();
+                Patience.pause(Duration.ofSeconds(day.choose("duration", List.of(5, 20))));
+                s3.start();
+            }
+            case OPERATOR_CRASH -> {
+                tellAll("the operator is killed");
+                bench.operator().kill();
+            }
+            case SILENT_NODE -> {
+                String node = day.choose("node", nodes);
+                // Kubernetes notices only the longer one.
+                cutPower(List.of(node), () -> bench.machines().kill(node), day.choose("duration", List.of(15, 75)));
+            }
+            case POWER_CUT -> cutPower(nodes, bench.machines()::killAll, 1);
+            default -> throw new IllegalArgumentException(fault + " hits only one cluster");
+        }
+        tellAll("it is over");
+    }
+
+    private void cutPower(List<String> nodes, Runnable cut, int seconds) {
+        BiConsumer<Integer, TenantRun> note =
+                (_, run) -> run.cost().endsAllOn(nodes, run.tenant().clusters());
+        each(note);
+        tellAll(nodes + " lose their power");
+        try {
+            cut.run();
+            // The cut takes a moment, in which pods come and go.
+            each(note);
+            runs.values().forEach(run -> run.cost().isOver());
+            Patience.pause(Duration.ofSeconds(seconds));
+        } finally {
+            bench.machines().startAll();
+        }
+    }
+
+    private void tellAll(String what) {
+        runs.values().forEach(run -> run.tenant().scenario().history().note("FAULT: " + what));
+    }
+
+    /** Runs a phase for all clusters at once, and waits for them. */
+    private void each(BiConsumer<Integer, TenantRun> phase) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            runs.forEach((i, run) -> threads.execute(() -> {
+                try {
+                    phase.accept(i, run);
+                } catch (AssertionError | RuntimeException failure) {
+                    fail(i, run, failure);
+                }
+            }));
+        }
+    }
+
+    private void fail(int cluster, TenantRun run, Throwable failure) {
+        Path file = folder.resolve(week.seed() + "-" + cluster + ".txt");
+        String sentence =
+                "seed " + week.seed() + ", cluster " + cluster + ", " + run.day() + ": " + failure.getMessage();
+        failures.add(sentence);
+        runs.remove(cluster);
+        say("FAILED: " + sentence + "; its timeline is " + file);
+        try (run;
+                PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
+            failure.printStackTrace(out);
+            out.println(Timeline.of(run.tenant().scenario()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void say(String line) {
+        System.out.println("week " + week.seed() + ": " + line);
+    }
+}

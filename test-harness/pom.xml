@@ -147,6 +147,20 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- The first day of a production week, on which the power fails under clusters with most features. -->
+                <id>week</id>
+                <configuration>
+                  <includes>
+                    <include>**/Soak.java</include>
+                  </includes>
+                  <environmentVariables>
+                    <VALKEY_OPERATOR_SOAK_SEED>6681</VALKEY_OPERATOR_SOAK_SEED>
+                    <VALKEY_OPERATOR_SOAK_DAYS>1</VALKEY_OPERATOR_SOAK_DAYS>
+                  </environmentVariables>
+                  <rerunFailingTestsCount>0</rerunFailingTestsCount>
+                </configuration>
+              </execution>
+              <execution>
                 <id>main</id>
                 <configuration>
                   <groups>main</groups>

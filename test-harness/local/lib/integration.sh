@@ -10,6 +10,7 @@
 #   outages       scenarios that harm Kubernetes, one at a time
 #   features      the part of scenarios that CI runs
 #   upgrades      the part of disturbances that CI runs
+#   week          the first day of one production week
 #
 # Each group gets a fresh instance that belongs to the tests alone, and is ended afterwards, whatever the result.
 

@@ -5,10 +5,10 @@ TIERS=(main ci rest all shell quick sim api image local it mutation soak release
 # Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
 OLDER_TOURS=("group tour 1.30" "group tour 1.33")
 LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
-SHORT_GROUPS=("group parts" "${OLDER_TOURS[@]}")
+SHORT_GROUPS=("group week" "group parts" "${OLDER_TOURS[@]}")
 REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}")
 # CI has 45 minutes on two cores, and the long groups alone would take more.
-CI_GROUPS=("group features" "group upgrades" "group parts" "${OLDER_TOURS[0]}")
+CI_GROUPS=("group features" "group upgrades" "group week" "group parts" "${OLDER_TOURS[0]}")
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
 # "soak" its options.

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -50,6 +51,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
     public List<UserDeclaration> acl = List.of();
     public Optional<String> tlsSecret = Optional.empty();
     public Optional<AclFile> aclFile = Optional.of(scene.accessFile());
+    public Optional<ClientObjects> forClients = Optional.empty();
     public Optional<MountedCertificates> mounted = Optional.empty();
     public Optional<ClusterStatus> status = Optional.empty();
     public boolean apiServerConfirms = true;
@@ -131,7 +133,11 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
                 plain.minAvailable(),
                 Optional.empty(),
                 mounted);
-        return new Present(declaration(), catalog(), view, Optional.empty());
+        return new Present(
+                declaration(),
+                catalog(),
+                forClients.map(view::withClientObjects).orElse(view),
+                Optional.empty());
     }
 
     @Override

@@ -87,6 +87,19 @@ final class Wishes {
                 && situation.members().values().stream()
                         .filter(member -> !member.lost())
                         .flatMap(member -> member.pod().stream())
-                        .allMatch(situation.inputs()::hasCurrentAccess);
+                        .allMatch(situation.inputs()::hasCurrentAccess)
+                && haveStoredUsers(situation);
+    }
+
+    /** True if each running server has listed the stored users. A server that does not answer may still have any. */
+    private static boolean haveStoredUsers(Situation situation) {
+        return situation
+                .cluster()
+                .access()
+                .users()
+                .map(users -> situation.members().values().stream()
+                        .filter(member -> member.live() || member.silent())
+                        .allMatch(member -> users.proven().contains(member.name())))
+                .orElse(true);
     }
 }

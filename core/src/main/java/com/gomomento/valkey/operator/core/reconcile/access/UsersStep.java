@@ -138,7 +138,13 @@ final class UsersStep {
                 .values()
                 .stream()
                 .filter(server -> !MoverAccess.isClosed(server) && !hasUsersForLoad(server))
+                .filter(server -> !facts.view().clientObjects().isExposed() || !letsAnybodyIn(server))
                 .toList();
+    }
+
+    /** The users of such a server are never copied to others while a Service leads to them from outside. */
+    private static boolean letsAnybodyIn(ServerUsers server) {
+        return server.accounts().stream().anyMatch(user -> user.logins().containsAll(List.of("on", "nopass")));
     }
 
     /** A server that has loaded an old volume has a default user that is off and has all rights. */

@@ -12,7 +12,11 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.AccessFile;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -81,6 +85,25 @@ class UsersStepTest implements UsersPort {
 
         store(beforeTheFile.file());
         assertThat(cluster.step().users().orElseThrow().proven()).hasSize(3);
+    }
+
+    @Test
+    void theUsersOfOpenServersAreNotStoredWhileAServiceIsExposed() {
+        declare("get", FIRST);
+        cluster.aclFile = cluster.step().users().orElseThrow().file();
+        declare(TYPO, FIRST);
+        servers.keySet().stream()
+                .filter(server -> !server.equals(first))
+                .forEach(server -> Account.parseAll("user default on nopass ~* &* +@all")
+                        .forEach(account -> on(server).put(account.name(), account)));
+        cluster.scene.nodes.forEach(node -> node.access = Optional.of("00000000000000aa"));
+        ServiceOptions balanced = new ServiceOptions(ServiceOptions.Type.LOAD_BALANCER, new TreeMap<>(), List.of());
+        ClientObject service = new ClientObject.Service(ServiceName.EXTERNAL, balanced, new TreeMap<>(), "");
+        cluster.forClients = Optional.of(
+                ClientObjects.of(List.of(new ClientObjects.Seen(service, "uid", "1", true, Optional.empty()))));
+
+        assertThat(cluster.step().users().orElseThrow().file().orElseThrow().users())
+                .doesNotContain("nopass");
     }
 
     @Test

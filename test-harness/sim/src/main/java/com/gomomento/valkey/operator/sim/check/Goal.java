@@ -23,9 +23,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Mirror;
 import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +34,6 @@ import java.util.stream.Collectors;
 
 /** Checks whether clusters match their specs, in truth and in every node's view (invariants L1 and S18). */
 public final class Goal {
-
-    private static final long MUCH_DATA = 16 << 20;
 
     private final Truth truth;
 
@@ -333,10 +329,7 @@ public final class Goal {
         if (!all.equals(SlotSet.ALL)) {
             return Optional.of("only " + all.size() + " slots have an owner");
         }
-        boolean even = sizes.stream().mapToInt(size -> size).max().orElse(0)
-                        - sizes.stream().mapToInt(size -> size).min().orElse(0)
-                <= 1;
-        if (!(even || evenByMemory(primaries.values()))
+        if (!Balance.isEven(primaries.values())
                 || sizes.stream().mapToInt(size -> size).sum() != SlotSet.COUNT) {
             return Optional.of("the numbers of slots per shard are " + sizes);
         }
@@ -344,16 +337,6 @@ public final class Goal {
             return Optional.of("its primaries do not have distinct config epochs: " + epochs);
         }
         return replicas(processes, primaries).or(() -> agreement(processes, primaries));
-    }
-
-    /** True if there is much data, and each shard has an equal part of it, a fifth more or less. */
-    private static boolean evenByMemory(Collection<Roster.Instance> primaries) {
-        LongSummaryStatistics used = primaries.stream()
-                .mapToLong(primary -> primary.server().report().memory().usedBytes())
-                .summaryStatistics();
-        return used.getMin() >= MUCH_DATA
-                && used.getMax() <= used.getAverage() * 1.2
-                && used.getMin() >= used.getAverage() * 0.8;
     }
 
     private static Optional<String> replicas(List<Roster.Instance> processes, Map<Integer, Roster.Instance> primaries) {

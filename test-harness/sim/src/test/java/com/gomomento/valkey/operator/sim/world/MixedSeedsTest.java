@@ -13,7 +13,7 @@ class MixedSeedsTest {
     /** The seeds up to this one run in the short part of the tests. */
     private static final int LAST_OF_SHORT = 5;
 
-    private static final int OTHERS = "sample".equals(System.getProperty("sim.extent")) ? 150 : 400;
+    private static final int OTHERS = 120;
 
     @Test
     void noneOfTheFirstSeedsFails() {

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From which volume a shard without a live copy starts, with which slots, and when it waits. */
 class RecoveryTest {
@@ -58,6 +60,28 @@ class RecoveryTest {
                         action instanceof KubernetesAction.CreateMember || action instanceof ValkeyAction.Forget);
         assertThat(plan.status().loss()).isEmpty();
         assertThat(plan.status().message()).contains("reading the volumes").doesNotContain("skip-volumes");
+    }
+
+    /** Found by a production week: the peers kept their links to a pod that was deleted by force, and the shard was given up beside its volume. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nothingIsGivenUpWhileOnlyThePeersStillReachADeletedPod(boolean podExists) {
+        world.kill(List.of(primary));
+        replica.follows = Optional.empty();
+        replica.podExists = podExists;
+        replica.runsOn = true;
+        replica.terminating = true;
+        replica.deadline = scene.now.minusSeconds(1);
+        replica.answers = false;
+
+        Plan plan = world.stepAfter(15);
+
+        assertThat(plan.status().loss()).isEmpty();
+        assertThat(only(ValkeyAction.Forget.class, plan)).isEmpty();
+
+        replica.runsOn = false;
+        world.kill(List.of(replica));
+        assertThat(starts(world.step())).extracting(Start::volume).containsExactly(volumeOf(primary));
     }
 
     @Test

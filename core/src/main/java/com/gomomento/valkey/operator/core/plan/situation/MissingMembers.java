@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -39,6 +40,8 @@ public final class MissingMembers {
      *   <li>It runs without an answer, and others may have met it.
      *   <li>Its pod is being deleted and still there. If the kubelet is stuck or cut off, the server may serve for hours. It
      *       counts as dead after 10 s of silence, or 3 s if the pod is gone. Silence from before the deletion counts, too.
+     *   <li>Its shard has volumes, its pod is being deleted or gone, and its peers still reach it. No volume is started meanwhile, so
+     *       nothing else would keep the shard from being given up.
      * </ol>
      */
     public boolean mayHoldUnseen(Member member) {
@@ -51,7 +54,15 @@ public final class MissingMembers {
                 && silentSince(member)
                         .plus(wasAskedWithoutPod(member) ? PODLESS_SILENCE : CONFIRMING)
                         .isAfter(cluster.now());
-        return (member.unheard() && !neverIntroduced(member)) || mayRunOn;
+        return (member.unheard() && !neverIntroduced(member))
+                || mayRunOn
+                || (member.lost() && reachedByPeers(member) && hasVolumes(member.shard()));
+    }
+
+    /** Asks the claims, because a pod that is gone tells of no volume. */
+    private boolean hasVolumes(ShardId shard) {
+        return cluster.volumes().own().stream()
+                .anyMatch(volume -> volume.shard().equals(shard));
     }
 
     /**

@@ -39,6 +39,37 @@ class VolumesTest {
         assertThat(plan.status().state()).isEqualTo(ClusterState.ACTIVE);
     }
 
+    /** Found by a production week: the primary could not write its nodes.conf when it forgot the replica, and exited. */
+    @Test
+    void noReplicaIsRemovedWhileAnotherServerCannotWriteToItsDisk() {
+        primary.appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, true, 0));
+        scene.replicas = 0;
+
+        Plan plan = world.step();
+
+        assertThat(only(KubernetesAction.DeletePod.class, plan)).isEmpty();
+        assertThat(plan.reasons())
+                .anyMatch(reason -> reason.text().contains("once volume " + volumeOf(primary) + " of pod"));
+
+        primary.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
+        assertThat(only(KubernetesAction.DeletePod.class, world.step())).isNotEmpty();
+    }
+
+    @Test
+    void aRollingUpdateWaitsForADiskWithoutRoomUnlessItMayBringLargerOnes() {
+        primary.appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, true, 0));
+        scene.nodes.forEach(node -> node.template = Optional.of("0123456789abcdef"));
+
+        Plan plan = world.step();
+
+        assertThat(only(KubernetesAction.CreateMember.class, plan)).isEmpty();
+        assertThat(plan.reasons())
+                .anyMatch(reason -> reason.text().contains("once volume " + volumeOf(primary) + " of pod"));
+
+        world.storage = Optional.of(Storage.of("2Gi"));
+        assertThat(only(KubernetesAction.CreateMember.class, world.step())).hasSize(1);
+    }
+
     @Test
     void unsuitedStorageIsToldWhileTheClusterIsActiveAndUntilAnotherClassIsChosen() {
         world.drawbacks.put(volumeOf(primary), VolumeView.Drawback.MADE_BY_HAND);

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
@@ -132,7 +133,8 @@ public final class RetireRule implements Rule {
     private static void retireSurplus(Shard shard, Situation situation, Draft draft) {
         for (Seat seat : Removal.surplus(shard, situation)) {
             for (Member victim : seat.standing()) {
-                Optional<String> obstacle = Removal.obstacle(victim, situation);
+                Optional<String> obstacle = Removal.obstacle(victim, situation)
+                        .or(() -> DiskRoom.obstacleToChangeMembers(other -> !other.is(victim), situation));
                 draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
                 if (obstacle.isEmpty()) {
                     delete(victim, GRACE_SECONDS, draft);

@@ -70,8 +70,9 @@ public final class RollRule implements Rule {
             return;
         }
         // A drain has a deadline, so it does not wait for a mover. Nor does the repair of a replica that is too old for
-        // its primary.
+        // its primary. A full disk holds neither up.
         Optional<String> obstacle = Filling.holdsChanges(situation)
+                .or(() -> DiskRoom.obstacleToChangeMembers(_ -> true, situation))
                 .filter(_ -> drain(outdated, situation).isEmpty())
                 .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica))
                 .or(() -> obstacle(situation, draft))

@@ -1,11 +1,13 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Tells whether a server's volume can take more. A failed write ends a replica, and any server that syncs each write. */
 public final class DiskRoom {
@@ -42,6 +44,24 @@ public final class DiskRoom {
                         .map(wanted -> "a new volume has room for the data of shard "
                                 + shard.id().index() + ", for which " + wanted.size()
                                 + " is too small; raise spec.storage.size"));
+    }
+
+    /**
+     * Returns what is missing until a member may join or leave, as a clause. The servers that stay then write their {@code nodes.conf}, and one that can't
+     * do so exits. Nothing waits once the user has asked for larger volumes, because only a rolling update may be able to bring them.
+     */
+    public static Optional<String> obstacleToChangeMembers(Predicate<Member> stays, Situation situation) {
+        long wanted =
+                situation.declaration().details().storage().map(Storage::bytes).orElse(Long.MAX_VALUE);
+        return situation.live().stream()
+                .filter(member ->
+                        stays.test(member) && !situation.spec().reach().isStandalone())
+                .filter(member -> member.appendOnlyFile()
+                        .filter(AppendOnlyFile::writeFailed)
+                        .isPresent())
+                .filter(member -> wanted <= capacity(member, situation))
+                .findFirst()
+                .flatMap(member -> unless(false, member, situation));
     }
 
     /** True if a member's last write or rewrite has failed, and its volume has not been expanded for that. */

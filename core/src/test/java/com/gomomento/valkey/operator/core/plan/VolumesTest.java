@@ -71,6 +71,24 @@ class VolumesTest {
     }
 
     @Test
+    void addedReplicasAndShardsWaitForADiskWithoutRoomAndRepairsDoNot() {
+        primary.appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, true, 0));
+        scene.shards = 4;
+        scene.replicas = 2;
+        SceneNode dead = scene.node(1, 1).died("Error", 137, "");
+
+        Plan plan = world.step();
+
+        assertThat(only(KubernetesAction.CreateMember.class, plan))
+                .extracting(KubernetesAction.CreateMember::replaces)
+                .containsExactly(Optional.of(dead.name));
+        assertThat(plan.reasons()).anyMatch(reason -> reason.text().startsWith("shard 3 gets new pods once volume"));
+
+        primary.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
+        assertThat(only(KubernetesAction.CreateMember.class, world.step())).hasSize(7);
+    }
+
+    @Test
     void unsuitedStorageIsToldWhileTheClusterIsActiveAndUntilAnotherClassIsChosen() {
         world.drawbacks.put(volumeOf(primary), VolumeView.Drawback.MADE_BY_HAND);
         world.drawbacks.put(volumeOf(replica), VolumeView.Drawback.RETAINED);

@@ -47,7 +47,13 @@ class FullDiskIT {
             cluster.patch(Map.of("storage", Map.of("fsync", "Always")));
             cluster.awaitMessage("begins to sync each write once volume", LIMIT);
             cluster.patch(Map.of("shards", 2, "storage", Map.of("fsync", "EverySecond")));
-            cluster.awaitMessage("slots move from shard 0 to shard 1 once volume", LIMIT);
+            // The new pod waits too if a write has failed, and not only a rewrite.
+            Patience.until(
+                    LIMIT,
+                    "the new shard to wait for the volume",
+                    () -> cluster.view()
+                            .message()
+                            .matches(".*(slots move from shard 0 to shard 1|shard 1 gets new pods) once volume.*"));
             server.call("SET", "key:0", value);
             assertThat(server.call("CONFIG", "GET", "appendfsync").items()).endsWith(new Reply.Text("everysec"));
 

@@ -1,12 +1,14 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -98,6 +100,16 @@ public final class MembershipRule implements Rule {
 
     private static void fill(Shard shard, Situation situation, Draft draft, Set<NodeName> chosen) {
         int missing = situation.spec().membersPerShard() - shard.filledSeats().size();
+        List<Seat> vacant =
+                shard.seats().stream().filter(seat -> !seat.filled()).toList();
+        // Only growth waits for a disk. A pod that replaces another one, or that slots need, comes all the same.
+        if (missing > vacant.size() && situation.cluster().servedSlots().equals(SlotSet.ALL)) {
+            Optional<String> disk = DiskRoom.obstacleToChangeMembers(_ -> true, situation);
+            if (disk.isPresent()) {
+                draft.because(Reason.Kind.BLOCKED, "shard " + shard.id().index() + " gets new pods", disk);
+                missing = vacant.size();
+            }
+        }
         if (missing <= 0) {
             return;
         }
@@ -112,8 +124,6 @@ public final class MembershipRule implements Rule {
                 Reason.Kind.PROGRESS,
                 "creating " + Count.of(missing, "pod") + " for shard "
                         + shard.id().index());
-        List<Seat> vacant =
-                shard.seats().stream().filter(seat -> !seat.filled()).toList();
         int ordinal = 0;
         for (int i = 0; i < missing; i++) {
             if (i < vacant.size()) {

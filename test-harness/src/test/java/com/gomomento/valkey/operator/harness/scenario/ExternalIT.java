@@ -36,7 +36,7 @@ class ExternalIT {
 
         cluster.patch(EXTERNAL);
         cluster.awaitMessage("the load balancer of the Service shop-external has an address", LIMIT);
-        assertThat(announced(cluster).keySet()).containsExactlyInAnyOrderElementsOf(cluster.addresses());
+        assertAnnouncesAddresses(cluster);
         scenario.bench()
                 .kubectl()
                 .run(
@@ -71,7 +71,7 @@ class ExternalIT {
 
         cluster.patch(Collections.singletonMap("external", null));
         Patience.until(LIMIT, "the Service to be gone", () -> service(scenario).isEmpty());
-        assertThat(announced(cluster).keySet()).containsExactlyInAnyOrderElementsOf(cluster.addresses());
+        assertAnnouncesAddresses(cluster);
         assertThat(announced(cluster).values()).containsOnly(6379L);
         scenario.check(cluster).settled(LIMIT);
         canaries.assertAll();
@@ -157,6 +157,15 @@ class ExternalIT {
         assertThat(cluster.awaitState("Invalid", LIMIT).message())
                 .contains("spec.external needs Valkey 9.0 or newer, but the image has 8.1.1");
         assertThat(service(scenario)).isEmpty();
+    }
+
+    /** {@code CLUSTER SLOTS} lists a replica only once gossip has told that it has data, which may be seconds after its first sync. */
+    private static void assertAnnouncesAddresses(ValkeyClusterHandle cluster) {
+        Patience.until(
+                LIMIT,
+                "all pods to be listed",
+                () -> announced(cluster).size() == cluster.addresses().size());
+        assertThat(announced(cluster).keySet()).containsExactlyInAnyOrderElementsOf(cluster.addresses());
     }
 
     /** Waits until each pod is announced with its name, and with a port of the Service that leads to it. */

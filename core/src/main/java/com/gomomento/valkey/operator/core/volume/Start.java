@@ -25,6 +25,7 @@ import java.util.Optional;
  *     come from it.
  * @param foreign slots that are known to be another shard's. {@link #PLACEHOLDER} owns them, so the server drops what keys it has left in
  *     them. Otherwise it would claim these slots with its high epoch, and their owner would drop the live keys.
+ * @param closed true if a restore or an import of the shard is unfinished. No client can log in then until the operator has set the users.
  */
 public record Start(
         String volume,
@@ -34,7 +35,8 @@ public record Start(
         Position position,
         long currentEpoch,
         List<OpenSlot> openSlots,
-        SlotSet foreign) {
+        SlotSet foreign,
+        boolean closed) {
 
     /** The annotation in which a pod has its {@link #text}. */
     public static final String ANNOTATION = "valkey.gomomento.com/start";
@@ -52,6 +54,19 @@ public record Start(
         Check.that(!foreign.intersects(position.slots()), "slots are both the server's own and another shard's");
     }
 
+    /** Describes a server that clients may use as soon as it has loaded. */
+    public Start(
+            String volume,
+            String stamp,
+            Instant writtenAt,
+            long tornBytes,
+            Position position,
+            long currentEpoch,
+            List<OpenSlot> openSlots,
+            SlotSet foreign) {
+        this(volume, stamp, writtenAt, tornBytes, position, currentEpoch, openSlots, foreign, false);
+    }
+
     /** True if a server has started on an old volume, and still lists the placeholder. A server that has joined may have it from gossip. */
     public static boolean isHeldBack(NodeRecord record, NodeReport.Reachable server) {
         return record.status().nodeId().isEmpty() && server.view().lists(PLACEHOLDER);
@@ -64,11 +79,11 @@ public record Start(
                 .put("stamp", stamp)
                 .put("writtenAt", writtenAt.getEpochSecond())
                 .put("tornBytes", tornBytes);
-        return position.write(words)
+        position.write(words)
                 .put("currentEpoch", currentEpoch)
                 .put("open", openSlots)
-                .put("foreign", foreign)
-                .text();
+                .put("foreign", foreign);
+        return (closed ? words.put("closed", true) : words).text();
     }
 
     /** Reads {@link #text}; empty for any other text. */
@@ -83,6 +98,7 @@ public record Start(
                         Position.read(words),
                         words.number("currentEpoch"),
                         words.openSlots("open"),
-                        words.slots("foreign")));
+                        words.slots("foreign"),
+                        words.has("closed")));
     }
 }

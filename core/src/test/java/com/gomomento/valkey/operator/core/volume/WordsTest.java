@@ -40,7 +40,16 @@ class WordsTest {
                     1,
                     2,
                     "stamp");
-            Start start = new Start("volume", "stamp", Instant.EPOCH, 3, position, 99, open, SlotSet.ALL.minus(slots));
+            Start start = new Start(
+                    "volume",
+                    "stamp",
+                    Instant.EPOCH,
+                    3,
+                    position,
+                    99,
+                    open,
+                    SlotSet.ALL.minus(slots),
+                    slots.size() % 2 == 0);
 
             assertThat(reading.text()).hasSizeLessThan(4096);
             assertThat(Reading.parse(reading.text())).contains(reading);

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.volume;
 
+import com.gomomento.valkey.operator.core.model.InternalUsers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
  * <p>Valkey replays transactions and the effects of scripts with the rights of the user {@code default}, and skips what that user may
  * not do (valkey-io/valkey issue 3983). So {@code default} has all rights during the load, and nobody can log in as it. The operator
  * sets the real users as soon as the server has loaded.
+ *
+ * <p>The volume of an unfinished restore or import has only a part of the data. Its server gets no users for clients.
  */
 final class UsersForLoad {
 
@@ -23,13 +26,13 @@ final class UsersForLoad {
      * Makes {@code forLoad} of the cluster's file. If {@code default} has the rights already, it is a link, so that the clients of that
      * user are not turned away during the load.
      */
-    static void write(Path users, Path forLoad) throws IOException {
+    static void write(Path users, Path forLoad, boolean closed) throws IOException {
         StringBuilder text = new StringBuilder(REPLAYS_ALL).append('\n');
         boolean fits = false;
         for (String line : Files.readAllLines(users, StandardCharsets.ISO_8859_1)) {
             if (line.startsWith(DEFAULT)) {
-                fits = mayWriteAll(line);
-            } else {
+                fits = !closed && mayWriteAll(line);
+            } else if (!closed || isInternal(line)) {
                 text.append(line).append('\n');
             }
         }
@@ -40,6 +43,11 @@ final class UsersForLoad {
         } else {
             Files.writeString(forLoad, text, StandardCharsets.ISO_8859_1);
         }
+    }
+
+    private static boolean isInternal(String line) {
+        String[] words = line.split(" ", 3);
+        return words.length == 3 && InternalUsers.ALL.contains(words[1]);
     }
 
     /** True if the root rules allow every command on every key. Any rule that is not known to keep these rights counts against it. */

@@ -83,7 +83,10 @@ public final class VolumeMain {
                         + " can't be read, so let nothing but the operator set it");
             }
             if (arguments.length == 7) {
-                UsersForLoad.write(Path.of(arguments[5]), Path.of(arguments[6]));
+                UsersForLoad.write(
+                        Path.of(arguments[5]),
+                        Path.of(arguments[6]),
+                        start.get().closed());
             }
             Preparation.run(Path.of(arguments[1]), start.get(), mode);
             return "";

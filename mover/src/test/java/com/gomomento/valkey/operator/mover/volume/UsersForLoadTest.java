@@ -49,10 +49,20 @@ class UsersForLoadTest {
                 .endsWith("user default off\n");
     }
 
+    @Test
+    void noClientCanLogInToAPartOfARestore() throws IOException {
+        assertThat(Files.readString(write("on nopass ~* &* +@all", true), StandardCharsets.ISO_8859_1))
+                .isEqualTo("user default off ~* &* +@all\nuser _operator on #abc +info\n");
+    }
+
     private Path write(String rules) throws IOException {
+        return write(rules, false);
+    }
+
+    private Path write(String rules, boolean closed) throws IOException {
         Path users = Files.writeString(
                 folder.resolve("users.acl"), OTHERS + "user default " + rules + "\n", StandardCharsets.ISO_8859_1);
-        UsersForLoad.write(users, folder.resolve("load.acl"));
+        UsersForLoad.write(users, folder.resolve("load.acl"), closed);
         return folder.resolve("load.acl");
     }
 }

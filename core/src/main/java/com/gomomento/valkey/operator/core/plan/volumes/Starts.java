@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
@@ -8,6 +9,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -47,6 +49,7 @@ final class Starts {
     }
 
     private final boolean standalone;
+    private final Optional<Fill> fill;
     private final List<Owner> owners = new ArrayList<>();
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
@@ -54,6 +57,7 @@ final class Starts {
 
     Starts(Situation situation, List<Outage> outages) {
         standalone = situation.spec().reach().isStandalone();
+        fill = Filling.of(situation);
         situation.members().values().forEach(member -> member.nodeId().ifPresent(id -> shards.put(id, member.shard())));
         situation.shards().values().forEach(shard -> addRunning(shard, situation));
         long highest = Math.max(
@@ -153,7 +157,8 @@ final class Starts {
                 new Position(id, Role.PRIMARY, epoch(shard), slots),
                 currentEpoch,
                 open,
-                claimed.minus(slots)));
+                claimed.minus(slots),
+                fill.filter(work -> work.closes(shard)).isPresent()));
     }
 
     /** A new replica may have its primary's data before it has heard of that primary's slots. Then other volumes of the shard tell. */

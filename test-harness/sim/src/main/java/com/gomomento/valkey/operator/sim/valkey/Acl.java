@@ -57,15 +57,17 @@ public final class Acl {
 
     /**
      * Starts on an old volume. The user {@code default} needs all rights to replay transactions. If it lacks them, the init container
-     * writes a copy of the file in which that user has them and is off.
+     * writes a copy of the file in which that user has them and is off. For a closed start, the copy has no users for clients.
      */
-    public void startForLoad(AclFile files) {
-        boolean fits = files.users()
-                .lines()
-                .anyMatch(line -> line.startsWith(DEFAULT) && line.contains(" ~* ") && line.endsWith(" +@all"));
+    public void startForLoad(AclFile files, boolean closed) {
+        boolean fits = !closed
+                && files.users()
+                        .lines()
+                        .anyMatch(line -> line.startsWith(DEFAULT) && line.contains(" ~* ") && line.endsWith(" +@all"));
         String others = files.users()
                 .lines()
                 .filter(line -> !line.startsWith(DEFAULT))
+                .filter(line -> !closed || Account.parseAll(line).stream().allMatch(Account::internal))
                 .collect(Collectors.joining("\n", "", "\n"));
         start(fits ? files : new AclFile(DEFAULT + "off ~* &* +@all\n" + others, files.replication()));
         copied = !fits;

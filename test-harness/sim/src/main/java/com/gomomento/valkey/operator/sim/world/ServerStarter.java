@@ -60,7 +60,10 @@ final class ServerStarter {
         server.configure(directives);
         disk.ifPresent(server::mount);
         UserFaults.file(world.api(), pod.owner())
-                .ifPresent(disk.flatMap(Disk::start).isPresent() ? server.acl()::startForLoad : server.acl()::start);
+                .ifPresent(file -> disk.flatMap(Disk::start)
+                        .ifPresentOrElse(
+                                start -> server.acl().startForLoad(file, start.closed()),
+                                () -> server.acl().start(file)));
         server.limit(pod.pod().limits());
         server.serve(world.workload(pod.owner().orElse("")));
         world.api().list(Kind.SECRET).stream()

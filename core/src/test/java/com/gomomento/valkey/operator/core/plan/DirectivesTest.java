@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
@@ -224,6 +225,41 @@ class DirectivesTest {
                 Directives.of(new TreeMap<>(OLD)).doubting(NEW.keySet()))) {
             assertThat(Directives.parse(directives.text())).isEqualTo(directives);
         }
+    }
+
+    @Test
+    void nothingElseOfASpecWithAnOlderReleaseTakesEffect() {
+        Scene scene = Scene.active(2, 1);
+        scene.told = Optional.of(scene.planAndRemember().status());
+        keepPods(scene);
+        scene.version = "8.1.1";
+        scene.resources = new Resources("1", "200Mi", 209715200L);
+        scene.shards = 3;
+        scene.generation++;
+        Plan plan = scene.plan();
+
+        assertThat(plan.status().message()).contains("the primary of shard 0 runs 9.1.2");
+        assertThat(plan.actions()).noneMatch(KubernetesAction.CreateMember.class::isInstance);
+    }
+
+    @Test
+    void aShardThatCannotGoBackKeepsItsResources() {
+        Scene scene = Scene.active(2, 1);
+        scene.told = Optional.of(scene.planAndRemember().status());
+        keepPods(scene);
+        scene.node(1, 0).version = "8.1.1";
+        scene.version = "8.1.1";
+        scene.resources = new Resources("1", "200Mi", 209715200L);
+        scene.generation++;
+
+        assertThat(VolumeScene.only(KubernetesAction.CreateMember.class, scene.plan()))
+                .extracting(KubernetesAction.CreateMember::shard)
+                .containsExactly(Scene.shard(1));
+    }
+
+    private static void keepPods(Scene scene) {
+        scene.nodes.forEach(node ->
+                node.template = Optional.of(ServerConfig.template(scene.spec()).hex()));
     }
 
     @Test

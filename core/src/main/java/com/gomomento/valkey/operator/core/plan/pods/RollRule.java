@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
-import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -8,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.Downgrade;
 import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
@@ -184,15 +184,13 @@ public final class RollRule implements Rule {
 
     /** Reports the first shard that can't go back to the spec's release. */
     private static void tellDowngrade(Situation situation, Draft draft) {
-        situation.inputs().downgrades().entrySet().stream().findFirst().ifPresent(first -> {
-            ServerVersion runs = first.getValue().version();
-            draft.because(
-                    Reason.Kind.INPUT,
-                    "version of the ValkeyImage is " + situation.spec().server().version()
-                            + ", and the primary of shard "
-                            + first.getKey().index() + " runs " + runs
-                            + "; an older server can't read the data of a newer one, allowed is " + runs.major()
-                            + ".0.0 or newer");
-        });
+        situation.inputs().downgrades().entrySet().stream()
+                .findFirst()
+                .ifPresent(first -> draft.because(
+                        Reason.Kind.INPUT,
+                        Downgrade.sentence(
+                                situation.spec().server().version(),
+                                first.getKey(),
+                                first.getValue().version())));
     }
 }

@@ -1,13 +1,18 @@
 package com.gomomento.valkey.operator.core.plan.server;
 
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,12 +29,49 @@ import java.util.TreeMap;
  *       RDB_VERSION} in the engine's {@code rdb.h}).
  * </ol>
  */
-final class Downgrade {
+public final class Downgrade {
 
     private Downgrade() {}
 
-    /** Returns what these shards keep: their image and version, with the resources and directives of the spec. */
-    static SortedMap<ShardId, ServerSpec> refused(ClusterSpec spec, Collection<Member> members) {
+    /**
+     * Returns why no part of a spec is used, if all servers that answer are too new for it. While some are not, their shards may go back.
+     *
+     * @param before the last usable spec
+     */
+    static Optional<String> refusal(ClusterSpec spec, Observation observation, Optional<ClusterSpec> before) {
+        ServerVersion wanted = spec.server().version();
+        if (before.filter(old -> !Guards.canRead(wanted, old.server().version()))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> refusal = Optional.empty();
+        for (PodView pod : observation.kubernetes().pods().values().stream()
+                .sorted(Comparator.comparing(PodView::shard))
+                .toList()) {
+            if (observation.report(pod.name()) instanceof NodeReport.Reachable server) {
+                ServerVersion runs = ServerVersion.parse(server.version());
+                if (Guards.canRead(wanted, runs)) {
+                    return Optional.empty();
+                }
+                if (refusal.isEmpty() && !server.self().slots().isEmpty()) {
+                    refusal = Optional.of(sentence(wanted, pod.shard(), runs));
+                }
+            }
+        }
+        return refusal;
+    }
+
+    /** Tells users that a shard can't go back. */
+    public static String sentence(ServerVersion wanted, ShardId shard, ServerVersion runs) {
+        return "version of the ValkeyImage is " + wanted + ", and the primary of shard " + shard.index() + " runs "
+                + runs + "; an older server can't read the data of a newer one, allowed is " + runs.major()
+                + ".0.0 or newer";
+    }
+
+    /** Returns what these shards keep: their image and version, and the resources of the last valid spec. */
+    static SortedMap<ShardId, ServerSpec> refused(
+            ClusterSpec spec, ObservedCluster cluster, ClusterDeclaration declaration) {
+        Collection<Member> members = cluster.members().values();
         SortedMap<ShardId, ServerSpec> kept = new TreeMap<>();
         String target = spec.server().version().toString();
         for (Member member : members) {
@@ -45,12 +87,16 @@ final class Downgrade {
                         .filter(name -> !name.isEmpty())
                         .findFirst()
                         .orElse(spec.server().image());
+                ClusterSpec valid = cluster.published()
+                        .flatMap(status -> status.details().specInForce())
+                        .map(stored -> stored.resolve(declaration))
+                        .orElse(spec);
                 kept.put(
                         member.shard(),
                         new ServerSpec(
                                         image,
                                         runs.get(),
-                                        spec.server().resources(),
+                                        valid.server().resources(),
                                         spec.server().directives())
                                 .withExporter(spec.server().exporter()));
             }

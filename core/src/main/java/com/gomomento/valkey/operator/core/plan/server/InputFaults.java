@@ -57,6 +57,7 @@ public final class InputFaults {
             case Resolution.Resolved(ClusterSpec spec) ->
                 joined(Stream.concat(
                         unusableUser(spec)
+                                .or(() -> Downgrade.refusal(spec, observation, before))
                                 .or(() -> MemoryRisk.refusal(spec, declaration, observation))
                                 .or(() -> ModuleDrops.refusal(spec, declaration, observation, before))
                                 .stream(),

@@ -102,8 +102,12 @@ record ShareOut(List<SlotMoves.Move> moves, SlotSizes sizes) {
         }
         SlotSet all = answer.get().self().slots();
         long data = sizes.bytes(all);
-        double part = data > 0 ? (double) sizes.bytes(slots) / data : (double) slots.size() / all.size();
-        return (long) (answer.get().memory().usedBytes() * part);
+        long used = answer.get().memory().usedBytes();
+        // Keys take up more than their sizes say, but at most about twice as much. The rest tells nothing about single
+        // slots.
+        long ofKeys = Math.min(used, 2 * data);
+        return (long) ((double) ofKeys * sizes.bytes(slots) / Math.max(1, data)
+                + (double) (used - ofKeys) * slots.size() / all.size());
     }
 
     /** Returns the first of some slots, at least one, as long as they take up {@code most} bytes at most. */

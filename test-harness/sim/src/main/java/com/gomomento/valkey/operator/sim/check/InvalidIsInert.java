@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Mirror;
@@ -13,6 +14,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,6 +27,9 @@ public final class InvalidIsInert extends Invariant {
 
     /** Fingerprints of all inputs that were ever valid, by the cluster's UID. */
     private final Map<String, Set<String>> usable = new TreeMap<>();
+
+    /** The same by the cluster's name, because a volume keeps the image of its last server when its cluster is created again. */
+    private final Map<String, Set<String>> usableOnVolumes = new TreeMap<>();
 
     /**
      * The last version of each cluster whose spec was valid, by UID. A change of the ValkeyConfig that it refers to
@@ -67,6 +72,7 @@ public final class InvalidIsInert extends Invariant {
         if (resolution instanceof Resolution.Resolved(var spec)) {
             Fingerprint template = ServerConfig.template(spec);
             usable.computeIfAbsent(cluster.uid(), _ -> new TreeSet<>()).add(template.hex());
+            usableOnVolumes.computeIfAbsent(key.name(), _ -> new TreeSet<>()).add(template.hex());
             lastUsable.put(cluster.uid(), cluster);
         }
     }
@@ -76,7 +82,11 @@ public final class InvalidIsInert extends Invariant {
         if (verb != WriteListener.Verb.CREATE || !(after.content() instanceof Content.Pod pod)) {
             return;
         }
-        Set<String> known = usable.getOrDefault(after.owner().orElse(""), Set.of());
+        String owner = after.owner().orElse("");
+        Set<String> known = Optional.ofNullable(lastUsable.get(owner))
+                .filter(_ -> pod.annotations().containsKey(Start.ANNOTATION))
+                .map(cluster -> usableOnVolumes.get(cluster.key().name()))
+                .orElse(usable.getOrDefault(owner, Set.of()));
         check(
                 known.contains(pod.template().hex()),
                 "an operator creates pod " + after.key().name() + " from inputs that were never valid");

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A replica with a copy becomes the primary. Replication is asynchronous, so only what that replica has on its disk is owed from
  *       then on. While its first file is unfinished, the old primary's volume still owes what the replica has in memory.
+ *   <li>A primary that was outvoted behind a cut serves again, after the side of its successor was given up. It counts as such a replica.
  *   <li>The slot is served by a server without a volume, or the spec has no storage.
  *   <li>The user skips or deletes the volume, or lets Kubernetes delete it with the cluster.
  * </ol>
@@ -69,6 +70,9 @@ public final class SyncedWrites {
     private final Map<String, String> namesByUid = new TreeMap<>();
     private final Map<String, Integer> successionsByPod = new TreeMap<>();
     private final Set<String> skipped = new TreeSet<>();
+
+    /** The UIDs of pods that were deleted while their primaries ran behind a cut. */
+    private final Set<String> givenUp = new TreeSet<>();
 
     /** Follows the world that {@code truth} and {@code volumes} show. */
     public SyncedWrites(Truth truth, PersistentVolumes volumes) {
@@ -129,6 +133,9 @@ public final class SyncedWrites {
                 .toList();
         for (Roster.Instance primary : primaries) {
             primary.server().keys().keySet().forEach(name -> keys.computeIfAbsent(name, _ -> new Debt(cluster, name)));
+            if (!truth.podStays(primary) && truth.isIsolated(primary)) {
+                givenUp.add(primary.podUid());
+            }
             int successions = primary.server().successions();
             if (successions > Objects.requireNonNullElse(successionsByPod.put(primary.podUid(), successions), 0)) {
                 keys.values().stream().filter(debt -> concerns(debt, primary)).forEach(debt -> succeed(debt, primary));
@@ -177,11 +184,18 @@ public final class SyncedWrites {
         }
     }
 
-    private static void follow(Debt debt, List<Roster.Instance> primaries) {
+    private void follow(Debt debt, List<Roster.Instance> primaries) {
         Optional<Roster.Instance> newest = primaries.stream()
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()))
                 .max(Comparator.comparingLong(primary -> primary.server().configEpoch()));
-        newest.filter(primary -> takesOver(debt, primary)).ifPresent(debt.owners::add);
+        newest.filter(primary -> takesOver(debt, primary)).ifPresent(primary -> {
+            if (debt.owners.contains(primary)
+                    && givenUp.contains(debt.owners.getLast().podUid())) {
+                succeed(debt, primary);
+            } else {
+                debt.owners.add(primary);
+            }
+        });
         Optional<Roster.Instance> owner = debt.owner()
                 .filter(primaries::contains)
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()));

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -210,12 +211,16 @@ public final class CommonChecks {
 
     private List<String> unrest(Duration duration) {
         long position = audit.position();
+        // The API server logs a request after it has answered. So the write that the test has just waited for may be
+        // logged later.
+        Instant begun = Instant.now();
         SortedMap<String, String> before = owned();
         Patience.pause(duration);
         SortedMap<String, String> after = owned();
         List<String> problems = new ArrayList<>();
         audit.since(position).stream()
                 .filter(request -> request.isWrite() && request.namespace().equals(cluster.namespace()))
+                .filter(request -> Instant.parse(request.at()).isAfter(begun))
                 .forEach(request -> problems.add("the operator wrote: " + request));
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-/** Something did not come within a test's limit. A busy machine can be the cause, which it can't be of any other failure. */
+/** Something did not come within a test's limit. A busy machine can be the cause, so the test gets a second try. */
 public final class WaitedInVain extends AssertionError {
 
     /** Begins the description of a wait for data. If such a wait fails, the data is lost. */

@@ -93,6 +93,8 @@ class TlsIT {
         assertThat(cluster.view().conditions()).contains("CertificateExpiringSoon=True");
         try (RespConnection held =
                 RespConnection.open(cluster.member(0, true).getStatus().getPodIP(), door, LIMIT)) {
+            // The first replica may have been moved away from its primary's Kubernetes node.
+            List<String> syncs = syncs(held);
             for (TlsFiles next : List.of(
                     new TlsFiles(
                             renewed.certificate(), old.convert(renewed.key(), "-traditional"), renewed.authorities()),
@@ -103,15 +105,24 @@ class TlsIT {
                 scenario.secret(SECRET, next.data(""));
                 awaitServed(scenario, cluster, next, both);
             }
-            assertThat(held.call("INFO", "stats").text())
-                    .as("the replica connected once")
-                    .contains("sync_full:1\r", "sync_partial_ok:0\r");
+            assertThat(syncs(held))
+                    .as("the replica has not connected again")
+                    .isNotEmpty()
+                    .isEqualTo(syncs);
         }
         assertThat(cluster.view().conditions()).contains("CertificateExpiringSoon=False");
         Pod lost = cluster.member(0, false);
         scenario.faults().kill(lost);
         scenario.check(cluster).replaced(lost, LIMIT);
         scenario.check(cluster).calmWithin(LIMIT, Duration.ofSeconds(3));
+    }
+
+    private static List<String> syncs(RespConnection primary) throws IOException {
+        return primary.call("INFO", "stats")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("sync_"))
+                .toList();
     }
 
     @Test

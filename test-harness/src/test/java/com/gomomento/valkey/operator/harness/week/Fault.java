@@ -10,17 +10,18 @@ enum Fault {
     /** One pod reaches no other, while clients still reach it. */
     CUT,
     FULL_DISK,
-    /** Somebody deletes an object that the operator has made, but no claim. */
+    /** Somebody deletes or evicts an object that the operator has made, but no claim. */
     DELETED_OBJECT,
     STORE_DOWN,
-    OPERATOR_CRASH,
+    /** The operator is killed, or the API server or a kubelet hangs. The servers run on. */
+    CONTROL_DOWN,
     /** A Kubernetes node loses its power without a word, and comes back later. */
     SILENT_NODE,
     POWER_CUT;
 
     /** True if it hits all clusters of the Kubernetes at once. */
     boolean isShared() {
-        return this == STORE_DOWN || this == OPERATOR_CRASH || this == SILENT_NODE || this == POWER_CUT;
+        return this == STORE_DOWN || this == CONTROL_DOWN || this == SILENT_NODE || this == POWER_CUT;
     }
 
     /** True if it can hit some cluster during this operation. A new cluster has no volume yet that could be full. */

@@ -54,7 +54,7 @@ record Strikes(Tenant tenant, Day day, Cost cost) {
                 free.run();
             }
             case DELETED_OBJECT -> deleteObject();
-            case STORE_DOWN, OPERATOR_CRASH, SILENT_NODE, POWER_CUT ->
+            case STORE_DOWN, CONTROL_DOWN, SILENT_NODE, POWER_CUT ->
                 throw new IllegalArgumentException(day + " is for WeekRun");
         }
         cost.isOver();
@@ -67,6 +67,7 @@ record Strikes(Tenant tenant, Day day, Cost cost) {
 
     private void kill(List<Pod> victims) {
         cost.ends(victims, tenant.cluster());
+        // Faults.killTogether would refuse a server that the operation has just ended.
         List<Long> processes =
                 victims.stream().flatMap(pod -> processes(pod).stream()).toList();
         tell("kill " + victims.stream().map(Strikes::name).toList());
@@ -113,11 +114,15 @@ record Strikes(Tenant tenant, Day day, Cost cost) {
             return all.isEmpty() ? Optional.empty() : Optional.of(day.choose("object", all));
         });
         if (kind.equals("pods")) {
-            cost.ends(
-                    tenant.cluster().pods().stream()
-                            .filter(pod -> object.equals("pod/" + name(pod)))
-                            .toList(),
-                    tenant.cluster());
+            List<Pod> pods = tenant.cluster().pods().stream()
+                    .filter(pod -> object.equals("pod/" + name(pod)))
+                    .toList();
+            cost.ends(pods, tenant.cluster());
+            if (day.choose("eviction", List.of(true, false))) {
+                tell("evict " + object);
+                pods.forEach(tenant.scenario().faults()::evict);
+                return;
+            }
         }
         tell("delete " + object);
         kubectl.run("delete", object, namespace, "--wait=false", "--ignore-not-found");

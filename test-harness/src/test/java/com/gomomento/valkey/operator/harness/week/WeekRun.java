@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.harness.week;
 
+import com.gomomento.valkey.operator.harness.logs.LogLine;
 import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.scenario.Bench;
+import com.gomomento.valkey.operator.harness.scenario.Machines;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.Timeline;
@@ -58,6 +60,7 @@ final class WeekRun {
             restoreLastBackups();
             each((_, run) -> run.endWeek());
             bench.audit().takeForbidden().forEach(request -> failures.add("the operator lacks a right: " + request));
+            failures.addAll(LogLine.problems(bench.log().takeNew(), onStandardError -> false));
         } finally {
             runs.values().forEach(TenantRun::close);
             bases.forEach(BaseConfig::close);
@@ -137,10 +140,7 @@ final class WeekRun {
                 Patience.pause(Duration.ofSeconds(day.choose("duration", List.of(5, 20))));
                 s3.start();
             }
-            case OPERATOR_CRASH -> {
-                tellAll("the operator is killed");
-                bench.operator().kill();
-            }
+            case CONTROL_DOWN -> strikeControl(day);
             case SILENT_NODE -> {
                 String node = day.choose("node", nodes);
                 // Kubernetes notices only the longer one.
@@ -150,6 +150,30 @@ final class WeekRun {
             default -> throw new IllegalArgumentException(fault + " hits only one cluster");
         }
         tellAll("it is over");
+    }
+
+    private void strikeControl(Day day) {
+        Machines machines = bench.machines();
+        String node = day.choose("node", bench.cluster().nodes());
+        switch (day.choose("part", List.of("operator", "API server", "operator", "kubelet"))) {
+            case "API server" -> hang("the API server", machines::freezeApiServer, machines::thawApiServer);
+            case "kubelet" ->
+                hang("the kubelet of " + node, () -> machines.freezeKubelet(node), () -> machines.thawKubelet(node));
+            default -> {
+                tellAll("the operator is killed");
+                bench.operator().kill();
+            }
+        }
+    }
+
+    private void hang(String part, Runnable freeze, Runnable thaw) {
+        tellAll(part + " hangs");
+        freeze.run();
+        try {
+            Patience.pause(Duration.ofSeconds(15));
+        } finally {
+            thaw.run();
+        }
     }
 
     private void cutPower(List<String> nodes, Runnable cut, int seconds) {

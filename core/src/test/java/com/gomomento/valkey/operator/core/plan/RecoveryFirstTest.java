@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.created;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.deletedPods;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.Rotation;
-import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -16,12 +17,9 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Start;
-import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,25 +47,25 @@ class RecoveryFirstTest {
         world.giveVolume(successor);
         world.kill(List.of(primary, replica));
 
-        pend(created(world.step()), new PodView.Unschedulable("didn't match pod topology spread constraints"));
+        world.pods.pend(created(world.step()), new PodView.Unschedulable("didn't match pod topology spread constraints"));
 
-        assertThat(deleted(world.step())).containsExactly(successor.name);
+        assertThat(deletedPods(world.step())).containsExactly(successor.name);
     }
 
     @Test
     void aReplicaOfAnotherShardLeavesTheKubernetesNodeOfTheVolumeAndIsNotReplacedMeanwhile() {
         world.kill(List.of(primary, replica));
-        pend(created(world.step()), new PodView.Unschedulable(NO_MEMORY));
+        world.pods.pend(created(world.step()), new PodView.Unschedulable(NO_MEMORY));
 
-        assertThat(deleted(world.stepAfter(5))).isEmpty();
-        assertThat(deleted(world.stepAfter(15))).as("the note comes first").isEmpty();
-        assertThat(deleted(world.step())).containsExactly(neighbour.name);
+        assertThat(deletedPods(world.stepAfter(5))).isEmpty();
+        assertThat(deletedPods(world.stepAfter(15))).as("the note comes first").isEmpty();
+        assertThat(deletedPods(world.step())).containsExactly(neighbour.name);
 
         neighbour.vanished();
         Plan later = world.stepAfter(40);
 
         assertThat(only(KubernetesAction.CreateMember.class, later)).isEmpty();
-        assertThat(deleted(later)).isEmpty();
+        assertThat(deletedPods(later)).isEmpty();
         assertThat(only(KubernetesAction.CreateMember.class, world.stepAfter(120)))
                 .as("the room has not helped")
                 .hasSize(1);
@@ -76,15 +74,15 @@ class RecoveryFirstTest {
     @Test
     void aReplicaStaysIfItsPrimaryLacksTheDataOnDiskOrRoomIsNotTheCause() {
         world.kill(List.of(primary, replica));
-        SceneNode starting = pend(created(world.step()), new PodView.Unschedulable("had untolerated taint"));
+        SceneNode starting = world.pods.pend(created(world.step()), new PodView.Unschedulable("had untolerated taint"));
         world.stepAfter(20);
 
-        assertThat(deleted(world.stepAfter(20))).isEmpty();
+        assertThat(deletedPods(world.stepAfter(20))).isEmpty();
 
         starting.trouble = Optional.of(new PodView.Unschedulable(NO_MEMORY));
         scene.node(2, 0).appendOnlyFile = Optional.of(VolumeScene.REWRITING);
 
-        assertThat(deleted(world.stepAfter(20))).isEmpty();
+        assertThat(deletedPods(world.stepAfter(20))).isEmpty();
     }
 
     @Test
@@ -96,16 +94,16 @@ class RecoveryFirstTest {
         world.kill(List.of(primary, replica));
         KubernetesAction.CreateMember member = created(world.step());
         scene.now = scene.now.plusSeconds(20);
-        refuse(member, "exceeded quota: team, requested: pods=1, used: pods=5, limited: pods=5");
+        world.pods.refuse(member, "exceeded quota: team, requested: pods=1, used: pods=5, limited: pods=5");
 
-        assertThat(deleted(world.step())).isEmpty();
-        assertThat(deleted(world.step())).containsExactly(successor.name);
+        assertThat(deletedPods(world.step())).isEmpty();
+        assertThat(deletedPods(world.step())).containsExactly(successor.name);
     }
 
     @Test
     void aQuotaThatCountsEndedPodsGetsThoseWhoseReadingIsNotNeeded() {
         world.kill(List.of(primary, replica));
-        refuse(
+        world.pods.refuse(
                 created(world.step()),
                 "exceeded quota: team, requested: count/pods=1, used: count/pods=6, limited: count/pods=6");
 
@@ -125,7 +123,7 @@ class RecoveryFirstTest {
     void aVolumeIsReadAndStartedInTheZoneThatTheSpecHasJustLeft() {
         scene.placement = inZone("a");
         world.step();
-        keepPods();
+        world.pods.keepOld();
         scene.placement = inZone("b");
         primary.died("Error", 137, "");
         replica.died("Error", 137, "");
@@ -136,12 +134,12 @@ class RecoveryFirstTest {
 
         world.kill(List.of(primary, replica));
         KubernetesAction.CreateMember member = created(world.step());
-        pend(member, new PodView.Unschedulable("node(s) had untolerated taint"));
+        world.pods.pend(member, new PodView.Unschedulable("node(s) had untolerated taint"));
 
         assertThat(zones(member.spec().placement())).containsExactly("a", "b");
         assertThat(member.template()).as("it is moved later").isNotEqualTo(ServerConfig.template(scene.spec()));
-        assertThat(deleted(world.stepAfter(60))).isEmpty();
-        assertThat(deleted(world.stepAfter(300))).containsExactly(member.name());
+        assertThat(deletedPods(world.stepAfter(60))).isEmpty();
+        assertThat(deletedPods(world.stepAfter(300))).containsExactly(member.name());
     }
 
     @Test
@@ -165,13 +163,13 @@ class RecoveryFirstTest {
 
     @Test
     void anImageThatHasNeverRunGivesWayToTheVolumesLast() {
-        KubernetesAction.CreateMember first = startDuringUpdate();
-        SceneNode failing = pend(first, new PodView.Waiting("ImagePullBackOff", "not found"));
+        KubernetesAction.CreateMember first = world.startDuringUpdate();
+        SceneNode failing = world.pods.pend(first, new PodView.Waiting("ImagePullBackOff", "not found"));
 
         assertThat(first.spec().server().image()).endsWith(":9.1.99");
-        assertThat(deleted(world.stepAfter(5))).isEmpty();
+        assertThat(deletedPods(world.stepAfter(5))).isEmpty();
         world.stepAfter(10);
-        assertThat(deleted(world.step())).containsExactly(failing.name);
+        assertThat(deletedPods(world.step())).containsExactly(failing.name);
 
         scene.nodes.remove(failing);
         Plan plan = world.step();
@@ -183,31 +181,13 @@ class RecoveryFirstTest {
     @Test
     void theLastServerIsAlsoTriedAfterACrashButNotWithANoteThatSomebodyHasChanged() {
         SceneNode failing =
-                pend(startDuringUpdate(), new PodView.Waiting("", "")).died("OOMKilled", 137, "");
+                world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("", "")).died("OOMKilled", 137, "");
         world.step();
         scene.nodes.remove(failing);
 
         assertThat(created(world.stepAfter(5)).spec().server().image()).isEqualTo(primary.image);
 
-        Volume sound = world.volume(primary);
-        SortedMap<String, String> notes = new TreeMap<>(sound.annotations());
-        notes.replaceAll((_, text) -> text.replace("docker.io/valkey", "example.com/other"));
-        world.volumes.put(
-                sound.name(),
-                new Volume(
-                        sound.name(),
-                        sound.uid(),
-                        sound.version(),
-                        sound.shard(),
-                        sound.owner(),
-                        true,
-                        false,
-                        sound.className(),
-                        sound.requestedBytes(),
-                        sound.capacityBytes(),
-                        notes,
-                        Optional.empty()));
-
+        world.change(primary, volume -> volume.notes.replaceAll((_, text) -> text.replace("docker.io/valkey", "example.com/other")));
         assertThat(created(world.step()).spec().server().image()).isEqualTo("docker.io/valkey/valkey:9.1.99");
 
         Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
@@ -221,7 +201,7 @@ class RecoveryFirstTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theLastServerOutlastsARotationOfThePasswords(boolean firstSeenAfterTheSwitch) {
-        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
         scene.rotation = Optional.of(new Rotation(scene.credentials, next));
         if (firstSeenAfterTheSwitch) {
@@ -236,7 +216,7 @@ class RecoveryFirstTest {
 
     @Test
     void theLastServerIsUnknownOnceThePasswordsAreLost() {
-        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         scene.credentials = new Credentials(SecretText.of("new-operator-pw"), SecretText.of("new-repl-pw"));
 
         assertThat(imageAfter(failing)).endsWith(":9.1.99");
@@ -244,7 +224,7 @@ class RecoveryFirstTest {
 
     @Test
     void theLastServerStartsAlthoughItsValkeyImageWasDeleted() {
-        SceneNode failing = pend(startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         scene.unusable = Optional.of("there is no ValkeyImage of that name");
 
         assertThat(imageAfter(failing)).isEqualTo(primary.image);
@@ -263,66 +243,11 @@ class RecoveryFirstTest {
         assertThat(starts(world.stepAfter(31))).hasSize(1);
     }
 
-    /** All servers end just after the image was changed. Returns the first pod for shard 0. */
-    private KubernetesAction.CreateMember startDuringUpdate() {
-        keepPods();
-        scene.version = "9.1.99";
-        world.kill(scene.nodes);
-        return created(world.step());
-    }
-
     /** Returns the image of the pod that follows one which does not start. */
     private String imageAfter(SceneNode failing) {
         world.stepAfter(15);
         scene.nodes.remove(failing);
         return created(world.step()).spec().server().image();
-    }
-
-    /** The pods stay as they were made, whatever becomes of the spec. */
-    private void keepPods() {
-        scene.nodes.forEach(node -> {
-            node.annotations = Optional.of(node.pod().orElseThrow().annotations());
-            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
-        });
-    }
-
-    /** Plays Kubernetes: the ended pods are gone, and the new one does not start. */
-    private SceneNode pend(KubernetesAction.CreateMember member, PodView.Trouble why) {
-        SceneNode node = planned(member).blocked(why);
-        node.podExists = true;
-        node.machine = why instanceof PodView.Unschedulable ? "" : primary.machine;
-        node.createdAt = scene.now;
-        node.template = Optional.of(member.template().hex());
-        node.annotations = Optional.of(member.annotations());
-        node.details = node.details.withVolume(Optional.of(volumeOf(primary)));
-        return node;
-    }
-
-    private SceneNode planned(KubernetesAction.CreateMember member) {
-        scene.nodes.stream().filter(node -> node.phase == PodView.Phase.FAILED).forEach(SceneNode::vanished);
-        SceneNode node = new SceneNode(scene, 0, member.ordinal(), member.name()).vanished();
-        node.noted = false;
-        node.replaces = member.replaces();
-        scene.nodes.add(node);
-        return node;
-    }
-
-    private void refuse(KubernetesAction.CreateMember member, String words) {
-        planned(member);
-        scene.ledger = scene.ledger.withResults(
-                new TreeMap<>(Map.of(member.key(), new Ledger.Refusal(words, true, 5, scene.now.plusSeconds(10)))),
-                scene.ledger.pending(),
-                scene.ledger.directives());
-    }
-
-    private static KubernetesAction.CreateMember created(Plan plan) {
-        return only(KubernetesAction.CreateMember.class, plan).getFirst();
-    }
-
-    private static List<NodeName> deleted(Plan plan) {
-        return only(KubernetesAction.DeletePod.class, plan).stream()
-                .map(KubernetesAction.DeletePod::name)
-                .toList();
     }
 
     private static Placement inZone(String zone) {

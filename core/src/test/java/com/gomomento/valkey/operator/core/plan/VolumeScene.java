@@ -1,8 +1,24 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.access.AccessReport;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
-import com.gomomento.valkey.operator.core.model.ClusterMode;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Endpoint;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.Term;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -25,6 +41,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@link Scene} in which every member has a volume. The test plays the pods that read them. */
@@ -35,14 +53,26 @@ final class VolumeScene {
     static final AppendOnlyFile REWRITING = new AppendOnlyFile(1000, 1000, true, false, false, 0);
 
     final Scene scene;
+    final Reach reach;
+    final StartingPods pods = new StartingPods(this);
     final SortedMap<String, Volume> volumes = new TreeMap<>();
     final SortedMap<String, VolumeReader> readers = new TreeMap<>();
     final SortedMap<String, VolumeView.Drawback> drawbacks = new TreeMap<>();
     final Map<String, String> requests = new HashMap<>();
     Optional<Storage> storage = Optional.of(Storage.of("1Gi"));
+    Optional<Bootstrap> bootstrap = Optional.empty();
+    AccessReport access = AccessReport.NONE;
+
+    /** The term in the EndpointSlice of a standalone cluster. */
+    Optional<Term> routed = Optional.empty();
 
     /** Returns an Active cluster whose volumes have their notes. */
     VolumeScene(int shards, int replicas) {
+        this(shards, replicas, Reach.DEFAULT);
+    }
+
+    VolumeScene(int shards, int replicas, Reach reach) {
+        this.reach = reach;
         scene = Scene.active(shards, replicas);
         scene.nodes.forEach(this::giveVolume);
         step();
@@ -73,46 +103,91 @@ final class VolumeScene {
                         Optional.of("standard"),
                         GIB,
                         GIB,
-                        VolumeNotes.ofNew(scene.uid, ClusterMode.CLUSTER, node.name),
+                        VolumeNotes.ofNew(scene.uid, reach.mode(), node.name),
                         Optional.empty()));
+    }
+
+    void change(SceneNode node, Consumer<EditedVolume> change) {
+        change(volume(node), change);
+    }
+
+    /** Stores the changed volume. With another name, it is a second volume. */
+    void change(Volume volume, Consumer<EditedVolume> change) {
+        EditedVolume edited = new EditedVolume(volume);
+        change.accept(edited);
+        volumes.put(edited.name, edited.volume());
+    }
+
+    void note(SceneNode node, VolumeNotes.Standing standing) {
+        change(node, volume -> volume.notes.put(VolumeNotes.STANDING, standing.name()));
+    }
+
+    /** The operator has last seen the node's server in this place. */
+    void note(SceneNode node, Role role, long epoch, SlotSet slots) {
+        String position = VolumeNotes.text(new Position(node.id, role, epoch, slots));
+        change(node, volume -> volume.notes.put(VolumeNotes.POSITION, position));
+    }
+
+    /** Kubernetes has refused the action of this key, and the next try is due in 10 s. */
+    void refuse(String key, String words, int times) {
+        scene.ledger = scene.ledger.withResults(
+                Map.of(key, new Ledger.Refusal(words, true, times, scene.now.plusSeconds(10))),
+                scene.ledger.pending(),
+                scene.ledger.directives());
+    }
+
+    /** The status says that a mover fills the shard of this primary from a backup. */
+    void refill(SceneNode primary) {
+        Fill.Lost lost = new Fill.Lost(primary.slots, List.of(Scene.shard(primary.shard)));
+        scene.told = Optional.of(new ClusterStatus(
+                ClusterState.ACTIVE, "", scene.generation, List.of(), scene.shards, List.of(), 0, 0, 0, Optional.empty(), "cache:6379",
+                StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.RESTORE, Optional.of(lost), 0)))));
+    }
+
+    /** A live server says that it moves these slots key by key. */
+    static void open(SceneNode node, OpenSlot... slots) {
+        MemberBelief line = node.line();
+        node.delusions.put(node.id, Optional.of(new MemberBelief(
+                line.id(), line.ip(), line.hostname(), line.role(), line.primary(), line.health(), false, true, line.epoch(), line.slots(), List.of(slots))));
     }
 
     /** Plans, and carries out the writes to annotations. */
     Plan step() {
         Scene.Input input = scene.input();
         Observation seen = input.observation();
+        KubernetesView view = seen.kubernetes()
+                .withVolumes(new VolumeView(volumes, readers, drawbacks));
+        if (routed.isPresent()) {
+            view = view.withClientObjects(ClientObjects.of(List.of(slice(routed.get()))));
+        }
         Plan plan = Planner.plan(
                 input.declaration()
-                        .withDetails(DeclarationDetails.NONE.withStorage(storage))
+                        .withDetails(DeclarationDetails.NONE.withStorage(storage).withReach(reach).withBootstrap(bootstrap))
                         .withRequests(requests),
-                input.resolution(),
-                new Observation(
-                        seen.kubernetes().withVolumes(new VolumeView(volumes, readers, drawbacks)), seen.reports()),
+                scene.unusable.isPresent() ? input.resolution() : new Resolution.Resolved(spec()),
+                new Observation(view, seen.reports(), access),
                 input.published(),
                 scene.ledger,
                 scene.now);
         scene.ledger = plan.ledger();
         for (VolumeAction.Mark mark : only(VolumeAction.Mark.class, plan)) {
-            Volume old = mark.volume();
-            SortedMap<String, String> notes = new TreeMap<>(old.annotations());
-            notes.putAll(mark.annotations());
-            volumes.put(
-                    old.name(),
-                    new Volume(
-                            old.name(),
-                            old.uid(),
-                            old.version(),
-                            old.shard(),
-                            Optional.of(scene.uid).filter(_ -> mark.owned()),
-                            true,
-                            false,
-                            old.className(),
-                            old.requestedBytes(),
-                            old.capacityBytes(),
-                            notes,
-                            Optional.empty()));
+            change(mark.volume(), volume -> {
+                volume.notes.putAll(mark.annotations());
+                volume.owner = Optional.of(scene.uid).filter(_ -> mark.owned());
+            });
         }
         return plan;
+    }
+
+    private ClusterSpec spec() {
+        ClusterSpec spec = scene.spec();
+        return new ClusterSpec(spec.key(), spec.generation(), spec.shards(), spec.replicasPerShard(), spec.server(), spec.placement(), spec.acl(), spec.podAnnotations(),
+                new Endpoint(Endpoint.PLAIN.dnsDomain(), Optional.empty(), Optional.empty(), reach));
+    }
+
+    private static ClientObjects.Seen slice(Term term) {
+        ClientObject slice = new ClientObject.EndpointSlice(ServiceName.PRIMARY, ClientObject.Service.CLIENT_PORT, new TreeMap<>(), Optional.of(term));
+        return new ClientObjects.Seen(slice, "slice", "1", true, Optional.empty());
     }
 
     /** Plans once now, so that waits begin, and once after this time. */
@@ -132,6 +207,46 @@ final class VolumeScene {
                 .flatMap(member -> member.details().volume().stream())
                 .flatMap(volume -> volume instanceof MemberVolume.Old old ? Stream.of(old.start()) : Stream.empty())
                 .toList();
+    }
+
+    static List<String> startedVolumes(Plan plan) {
+        return starts(plan).stream().map(Start::volume).toList();
+    }
+
+    /** Returns the first member that a plan creates. */
+    static KubernetesAction.CreateMember created(Plan plan) {
+        return only(KubernetesAction.CreateMember.class, plan).getFirst();
+    }
+
+    static List<NodeName> deletedPods(Plan plan) {
+        return only(KubernetesAction.DeletePod.class, plan).stream().map(KubernetesAction.DeletePod::name).toList();
+    }
+
+    /** Returns the servers on old volumes that a plan lets into a sharded cluster. */
+    static List<NodeName> released(Plan plan) {
+        return only(ValkeyAction.Forget.class, plan).stream().filter(forget -> forget.forgotten().equals(Start.PLACEHOLDER)).map(ValkeyAction.Forget::node).toList();
+    }
+
+    static List<String> deletedVolumes(Plan plan) {
+        return only(VolumeAction.Delete.class, plan).stream().map(delete -> delete.volume().name()).toList();
+    }
+
+    /** Returns all reasons of a plan, a line each. The status message has room only for the first. */
+    static String said(Plan plan) {
+        return plan.reasons().stream().map(reason -> reason.text() + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns the message of the condition NeedsAttention; empty text without it. */
+    static String advice(Plan plan) {
+        return plan.status().condition("NeedsAttention").map(ClusterStatus.Condition::message).orElse("");
+    }
+
+    /** All servers end just after the image was changed. Returns the first pod for shard 0. */
+    KubernetesAction.CreateMember startDuringUpdate() {
+        pods.keepOld();
+        scene.version = "9.1.99";
+        kill(scene.nodes);
+        return created(step());
     }
 
     /** Ends these servers, and has their volumes read as they were. */
@@ -154,7 +269,7 @@ final class VolumeScene {
         Reading reading = new Reading(
                 state,
                 "",
-                Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open))),
+                Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open))).filter(_ -> !reach.isStandalone()),
                 Scene.NOW.plusSeconds(node.ordinal),
                 0,
                 GIB,
@@ -162,20 +277,21 @@ final class VolumeScene {
         report(node, Optional.empty(), Optional.of(reading.text()));
     }
 
+    /** Changes what was read from a node's volume. */
+    void reread(SceneNode node, Consumer<EditedReading> change) {
+        EditedReading edited = new EditedReading(Objects.requireNonNull(readers.get(volumeOf(node))).result().flatMap(Reading::parse).orElseThrow());
+        change.accept(edited);
+        report(node, Optional.empty(), Optional.of(edited.reading().text()));
+    }
+
     /** A power cut has left this node's {@code nodes.conf} empty. */
     void readWithoutNodes(SceneNode node) {
-        report(
-                node,
-                Optional.empty(),
-                Optional.of(new Reading(
-                                Reading.State.COMPLETE,
-                                "",
-                                Optional.empty(),
-                                Scene.NOW.plusSeconds(node.ordinal),
-                                0,
-                                GIB,
-                                "stamp")
-                        .text()));
+        reread(node, files -> files.nodes = Optional.empty());
+    }
+
+    /** The pod that reads this node's volume has just been created. */
+    void stillReading(SceneNode node) {
+        report(node, Optional.empty(), Optional.empty());
     }
 
     /** The pod that is to read this node's volume can't be scheduled. */
@@ -187,7 +303,7 @@ final class VolumeScene {
         requests.put("valkey.gomomento.com/skip-volumes", "other, persistentvolumeclaim/" + volumeOf(node));
     }
 
-    private void report(SceneNode node, Optional<String> trouble, Optional<String> result) {
+    void report(SceneNode node, Optional<String> trouble, Optional<String> result) {
         readers.put(
                 volumeOf(node),
                 new VolumeReader(volumeOf(node), "reader", scene.now, false, Optional.empty(), trouble, result));

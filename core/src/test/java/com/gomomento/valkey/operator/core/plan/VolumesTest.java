@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.deletedVolumes;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -253,9 +254,7 @@ class VolumesTest {
     }
 
     private List<String> deleted() {
-        return only(VolumeAction.Delete.class, world.step()).stream()
-                .map(delete -> delete.volume().name())
-                .toList();
+        return deletedVolumes(world.step());
     }
 
     private Volume renamed(Volume like, String name) {

@@ -9,14 +9,8 @@ import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
-import com.gomomento.valkey.operator.core.volume.Reading;
-import com.gomomento.valkey.operator.core.volume.Volume;
-import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,23 +79,7 @@ class WholeLoadTest {
     void theVolumeOfADeletedClusterWaitsForAValkeyThatCanLoadIt(
             String reader, String writer, boolean transactions, String refusal) {
         // The notes about the last server are sealed with the passwords of that cluster.
-        world.volumes.replaceAll((_, old) -> {
-            SortedMap<String, String> notes = new TreeMap<>(old.annotations());
-            notes.remove("valkey.gomomento.com/last-server");
-            return new Volume(
-                    old.name(),
-                    old.uid(),
-                    old.version(),
-                    old.shard(),
-                    old.owner(),
-                    true,
-                    false,
-                    old.className(),
-                    old.requestedBytes(),
-                    old.capacityBytes(),
-                    notes,
-                    Optional.empty());
-        });
+        scene.nodes.forEach(node -> world.change(node, volume -> volume.notes.remove("valkey.gomomento.com/last-server")));
         scene.version = reader;
         world.kill(scene.nodes);
         read(writer, transactions);
@@ -129,26 +107,9 @@ class WholeLoadTest {
     }
 
     private void read(String version, boolean transactions) {
-        world.readers.replaceAll((_, reader) -> {
-            Reading old = Reading.parse(reader.result().orElseThrow()).orElseThrow();
-            Reading reading = new Reading(
-                    old.state(),
-                    "",
-                    old.nodes(),
-                    old.writtenAt(),
-                    0,
-                    old.freeBytes(),
-                    old.stamp(),
-                    version,
-                    transactions);
-            return new VolumeReader(
-                    reader.volume(),
-                    reader.uid(),
-                    reader.createdAt(),
-                    false,
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.of(reading.text()));
-        });
+        scene.nodes.forEach(node -> world.reread(node, files -> {
+            files.version = version;
+            files.transactions = transactions;
+        }));
     }
 }

@@ -1,0 +1,257 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which volume of a sharded cluster has the newest data, and whether one that is out of reach may have newer data (S29). */
+class NewestVolumeTest {
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    @Test
+    void aReplicasVolumeIsWaitedForIfALivePrimaryHasSeenTheSlotsLeaveTheOldPrimary() {
+        world.kill(List.of(primary, replica));
+        world.away(replica);
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+
+        Optional<MemberBelief> deposed = Optional.of(Plans.primaryLine(primary.id, SlotSet.EMPTY, true));
+        scene.node(1, 0).delusions.put(primary.id, deposed);
+        assertThat(starts(world.step())).isEmpty();
+    }
+
+    @Test
+    void aReplicasVolumeIsWaitedForIfThePrimaryHadHeardOfAnElectionWithoutAKnownWinner() {
+        world.kill(List.of(primary, replica));
+        world.away(replica);
+        world.read(primary, Reading.State.COMPLETE, scene.nextEpoch());
+        assertThat(starts(world.step())).isEmpty();
+
+        scene.node(2, 0).epoch = scene.nextEpoch();
+        assertThat(startedVolumes(world.step())).as("another shard has won it").containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void aDamagedVolumeIsNotWaitedForIfItsOwnNodesFileSaysThatItWasAReplicas() {
+        world.kill(List.of(primary, replica));
+        world.read(primary, Reading.State.COMPLETE, scene.nextEpoch());
+        world.read(replica, Reading.State.DAMAGED);
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1, true", "3, 2, false", "4, 2, true", "4, 3, false"})
+    void aReplicasVolumeIsWaitedForIfTheShardsThatAreOutOfReachCouldHaveElectedIt(int shards, int away, boolean starts) {
+        VolumeScene large = new VolumeScene(shards, 1);
+        large.kill(large.scene.nodes);
+        large.away(large.scene.node(0, 1));
+        large.scene.nodes.stream().filter(node -> node.shard >= shards - away).forEach(large::away);
+
+        assertThat(startedVolumes(large.stepAfter(16)).contains(volumeOf(large.scene.node(0, 0)))).isEqualTo(starts);
+    }
+
+    @Test
+    void shardsWithoutSlotsHadNoVote() {
+        world.kill(scene.nodes);
+        world.away(replica);
+        scene.nodes.stream().filter(node -> node.shard > 0).forEach(node -> {
+            world.note(node, Role.PRIMARY, 3, SlotSet.EMPTY);
+            world.away(node);
+        });
+
+        assertThat(startedVolumes(world.stepAfter(16))).containsExactly(volumeOf(primary));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShardThatHasStartedStillTellsWhetherItHadVoted(boolean voted) {
+        SceneNode voter = scene.node(1, 0);
+        world.kill(scene.nodes);
+        world.away(replica);
+        world.read(voter, Reading.State.COMPLETE, scene.nextEpoch() - (voted ? 0 : 1));
+        SceneNode started = world.pods.load(only(KubernetesAction.CreateMember.class, world.step()).stream()
+                .filter(member -> member.shard().index() == 1)
+                .findFirst()
+                .orElseThrow());
+        assertThat(startedVolumes(world.step()).contains(volumeOf(primary))).isEqualTo(!voted);
+
+        world.pods.release(started);
+        assertThat(startedVolumes(world.step()).contains(volumeOf(primary))).as("after it has joined").isEqualTo(!voted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"COMPLETE, CURRENT, true", "OUTDATED, CURRENT, false", "COMPLETE, SUPERSEDED, false"})
+    void aSupersededVolumeIsNotWaitedForBesideACompleteAndCurrentOne(Reading.State state, VolumeNotes.Standing standing, boolean starts) {
+        world.kill(List.of(primary, replica));
+        world.note(primary, VolumeNotes.Standing.SUPERSEDED);
+        world.away(primary);
+        world.note(replica, standing);
+        world.read(replica, state);
+
+        assertThat(startedVolumes(world.stepAfter(16)).contains(volumeOf(replica))).isEqualTo(starts);
+    }
+
+    @Test
+    void aSupersededVolumeRanksBelowACurrentOneWhateverItsEpoch() {
+        world.kill(List.of(primary, replica));
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));
+        world.note(replica, VolumeNotes.Standing.SUPERSEDED);
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void ofTwoReplicasTheOneThatWroteLastStarts() {
+        SceneNode second = scene.add(0, 2).joinedUnder(primary);
+        world.giveVolume(second);
+        world.kill(List.of(primary, replica, second));
+        world.skip(primary);
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(second));
+
+        world.reread(replica, files -> files.writtenAt = Scene.NOW.plusSeconds(9));
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+    }
+
+    @Test
+    void skippingAReplicaThatMayHaveBeenPromotedIsReportedAsALossOnce() {
+        world.kill(List.of(primary, replica));
+        world.readers.remove(volumeOf(replica));
+        world.note(replica, Role.PRIMARY, scene.nextEpoch(), primary.slots);
+        world.skip(replica);
+
+        assertThat(world.step().status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(primary));
+        assertThat(world.step().status().loss()).as("the volume is noted as skipped").isEmpty();
+    }
+
+    @Test
+    void anOutdatedVolumeOfNoLaterPrimaryIsNoLoss() {
+        world.kill(List.of(primary, replica));
+        world.reread(replica, files -> {
+            files.state = Reading.State.OUTDATED;
+            files.stoodAt(Role.PRIMARY, primary.epoch, primary.slots);
+        });
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void aShardToWhichNobodyHasWrittenStartsFromItsBlankVolumeWithoutALoss() {
+        world.kill(List.of(primary, replica));
+        world.read(primary, Reading.State.BLANK);
+        world.reread(primary, files -> files.writtenAt = Instant.EPOCH);
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void anInheritedClaimThatWasRestoredWithoutItsFilesDoesNotCountAsACopy() {
+        world.kill(List.of(primary, replica));
+        world.change(primary, volume -> volume.notes.put(VolumeNotes.LEFT_BY, "uid-0"));
+        world.read(primary, Reading.State.BLANK);
+        assertThat(startedVolumes(world.step())).as("with an empty file").containsExactly(volumeOf(primary));
+
+        world.reread(primary, files -> files.writtenAt = Instant.EPOCH);
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HEIR, COMPLETE, 1, true", "HEIR, COMPLETE, 0, false", "HEIR, OUTDATED, 1, false", "CURRENT, COMPLETE, 1, false"})
+    void anHeirWithAnEmptyNodesFileStartsIfItIsCompleteAndWroteAfterThePrimary(VolumeNotes.Standing standing, Reading.State state, int secondsLater, boolean wins) {
+        world.kill(List.of(primary, replica));
+        world.note(replica, standing);
+        world.reread(replica, files -> {
+            files.nodes = Optional.empty();
+            files.state = state;
+            files.writtenAt = Scene.NOW.plusSeconds(secondsLater);
+        });
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(wins ? replica : primary));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SUPERSEDED", "SKIPPED"})
+    void noElectionMakesASupersededOrSkippedVolumeTheNewest(VolumeNotes.Standing standing) {
+        world.kill(List.of(primary, replica));
+        world.read(primary, Reading.State.COMPLETE, scene.nextEpoch());
+        world.readWithoutNodes(replica);
+        world.note(replica, standing);
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void aVolumeThatHasCopiedAnotherShardDoesNotStartDespiteItsHigherEpoch() {
+        replica.follows = Optional.of(scene.node(2, 0));
+        world.kill(scene.nodes);
+
+        Plan plan = world.step();
+
+        assertThat(starts(plan).getFirst().volume()).isEqualTo(volumeOf(primary));
+        assertThat(starts(plan).getFirst().position().slots()).isEqualTo(primary.slots);
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatHasCopiedAnotherShardDoesNotStartWhileTheShardsOwnIsOutOfReach() {
+        replica.follows = Optional.of(scene.node(2, 0));
+        world.kill(scene.nodes);
+        world.away(primary);
+
+        Plan plan = world.stepAfter(21);
+
+        assertThat(startedVolumes(plan)).doesNotContain(volumeOf(replica));
+        assertThat(said(plan)).contains("waits for volume " + volumeOf(primary));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, true", "3, false"})
+    void aPromotedReplicaWithOtherSlotsCountsUnlessAnotherShardHasTheSameSlotsAndEpoch(long epoch, boolean sameSlots) {
+        SlotSet theirs = scene.node(2, 0).slots;
+        world.kill(scene.nodes);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, epoch, sameSlots ? theirs : theirs.first(5)));
+
+        assertThat(startedVolumes(world.step())).contains(volumeOf(replica));
+    }
+
+    @Test
+    void theChosenVolumesPositionIsNotedBeforeAnotherPowerCutCanEmptyItsNodesFile() {
+        world.kill(List.of(primary, replica));
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));
+        world.step();
+
+        world.readWithoutNodes(replica);
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+    }
+}

@@ -1,0 +1,180 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.advice;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.deletedVolumes;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.observe.PodDetails;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** When a volume that no member uses is deleted (S30). */
+class UnusedVolumesTest {
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    @Test
+    void aClaimThatADeletedClusterNeverUsedIsDeleted() {
+        leavePendingClaim(_ -> {});
+
+        assertThat(deletedVolumes(world.step())).containsExactly("pending");
+    }
+
+    @Test
+    void aClaimOfAnotherClusterStaysIfItMayHaveDataOrAUser() {
+        Map<String, Consumer<EditedVolume>> doubts = Map.of(
+                "bound", volume -> volume.bound = true,
+                "being deleted", volume -> volume.terminating = true,
+                "owned", volume -> volume.owner = Optional.of("uid-0"),
+                "mounted", volume -> volume.stranger = Optional.of("orphan"),
+                "of no cluster", volume -> volume.notes.remove(VolumeNotes.CLUSTER),
+                "restored from a snapshot", volume -> volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(world.volume(primary), VolumeNotes.POSITION)));
+
+        doubts.forEach((what, doubt) -> {
+            leavePendingClaim(doubt);
+            assertThat(deletedVolumes(world.step())).as(what).isEmpty();
+        });
+    }
+
+    @Test
+    void aClusterWithoutALiveMemberDeletesNoClaimOfAnother() {
+        leavePendingClaim(_ -> {});
+        world.kill(scene.nodes);
+
+        assertThat(deletedVolumes(world.step())).isEmpty();
+    }
+
+    @Test
+    void theNewestUnusedVolumeStaysUntilAReplicaHasTheDataOnItsDisk() {
+        world.change(world.volume(replica), volume -> {
+            volume.name = "a-older";
+            volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(new Position(replica.id, Role.REPLICA, 0, primary.slots)));
+        });
+        scene.nodes.remove(replica);
+
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).containsExactly("a-older");
+        assertThat(plan.nextSteps()).anyMatch(step -> step.contains("a replica of shard 0 has written its append-only file"));
+        assertThat(advice(plan)).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatIsDeletedIsNotWrittenToAndThePrimaryIsAskedOnceMore() {
+        dropReplicas();
+
+        Plan plan = world.step();
+
+        assertThat(only(VolumeAction.Mark.class, plan)).isEmpty();
+        assertThat(only(VolumeAction.Delete.class, plan)).contains(new VolumeAction.Delete(world.volume(replica), List.of(primary.name)));
+    }
+
+    @Test
+    void noVolumeIsDeletedWhileItsPrimaryDoesNotServe() {
+        dropReplicas();
+        primary.clusterOk = false;
+
+        assertThat(deletedVolumes(world.step())).hasSize(2).doesNotContain(volumeOf(replica));
+    }
+
+    @Test
+    void aVolumeWithAHigherEpochThanThePrimarysIsLeftToTheUser() {
+        dropReplicas();
+        world.note(replica, Role.PRIMARY, 9, primary.slots);
+
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(replica));
+        assertThat(advice(plan)).contains("the unused volume " + volumeOf(replica) + " has a higher epoch than its shard's primary");
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
+    }
+
+    @Test
+    void theEpochOfAServerWithoutSlotsProtectsNoVolume() {
+        dropReplicas();
+        world.note(replica, Role.PRIMARY, 9, SlotSet.EMPTY);
+
+        assertThat(deletedVolumes(world.step())).contains(volumeOf(replica));
+    }
+
+    @Test
+    void theVolumesOfARemovedShardGoOnceTheOtherPrimariesHaveAllSlotsOnTheirDisks() {
+        SceneNode taker = scene.node(1, 0);
+        List<SceneNode> removed = List.of(scene.node(2, 0), scene.node(2, 1));
+        scene.shards = 2;
+        scene.nodes.removeAll(removed);
+        taker.slots = SlotSet.ALL.minus(primary.slots);
+        taker.joined = false;
+        taker.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
+        assertThat(deletedVolumes(world.step())).as("the taker's file is not written").isEmpty();
+
+        taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
+        VolumeScene.open(primary, new OpenSlot(1, true, taker.id));
+        assertThat(deletedVolumes(world.step())).as("slots move").isEmpty();
+
+        primary.delusions.clear();
+        assertThat(only(VolumeAction.Delete.class, world.step()))
+                .hasSize(2)
+                .allSatisfy(delete -> assertThat(delete.witnesses()).containsExactly(primary.name, taker.name));
+    }
+
+    @Test
+    void theVolumesGoWhenStorageIsRemovedAndThePrimaryHasNone() {
+        scene.nodes.forEach(node -> node.details = PodDetails.NONE);
+        world.storage = Optional.empty();
+
+        assertThat(deletedVolumes(world.step())).hasSize(6);
+    }
+
+    @Test
+    void whileThePrimaryHasNoVolumeAnOldCopyStaysUntilAReplicaHasTheDataOnItsDisk() {
+        primary.details = PodDetails.NONE;
+        replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
+        assertThat(deletedVolumes(world.step())).isEmpty();
+
+        world.change(primary, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
+        assertThat(deletedVolumes(world.step())).as("a primary's counts without the note").isEmpty();
+
+        replica.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
+        assertThat(deletedVolumes(world.step())).containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void whileThePrimaryHasNoVolumeAReplicasVolumeGoesOnlyIfItNeverHadTheData() {
+        dropReplicas();
+        primary.details = PodDetails.NONE;
+        assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(replica));
+
+        world.change(replica, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
+        assertThat(deletedVolumes(world.step())).contains(volumeOf(replica));
+    }
+
+    private void dropReplicas() {
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.ordinal > 0);
+    }
+
+    private void leavePendingClaim(Consumer<EditedVolume> change) {
+        world.change(world.volume(primary), volume -> {
+            volume.name = "pending";
+            volume.bound = false;
+            volume.notes.clear();
+            volume.notes.put(VolumeNotes.CLUSTER, "uid-0");
+            change.accept(volume);
+        });
+    }
+}

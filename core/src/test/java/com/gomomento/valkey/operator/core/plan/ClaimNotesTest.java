@@ -24,8 +24,10 @@ class ClaimNotesTest {
 
     @Test
     void aClaimNotesItsServersRoleWithTheEpochAndSlotsOfThePrimary() {
-        assertThat(VolumeNotes.position(world.volume(primary))).contains(new Position(primary.id, Role.PRIMARY, 1, primary.slots));
-        assertThat(VolumeNotes.position(world.volume(replica))).contains(new Position(replica.id, Role.REPLICA, 1, primary.slots));
+        assertThat(VolumeNotes.position(world.volume(primary)))
+                .contains(new Position(primary.id, Role.PRIMARY, 1, primary.slots));
+        assertThat(VolumeNotes.position(world.volume(replica)))
+                .contains(new Position(replica.id, Role.REPLICA, 1, primary.slots));
     }
 
     @Test
@@ -40,7 +42,8 @@ class ClaimNotesTest {
         world.step();
 
         assertThat(VolumeNotes.position(world.volume(lead)).map(Position::role)).contains(Role.PRIMARY);
-        assertThat(VolumeNotes.position(world.volume(empty))).contains(new Position(empty.id, Role.REPLICA, 0, SlotSet.EMPTY));
+        assertThat(VolumeNotes.position(world.volume(empty)))
+                .contains(new Position(empty.id, Role.REPLICA, 0, SlotSet.EMPTY));
     }
 
     @Test
@@ -65,7 +68,8 @@ class ClaimNotesTest {
         SceneNode successor = scene.add(0, 0).joinedUnder(primary);
         world.giveVolume(successor);
 
-        NodeName told = only(ValkeyAction.Failover.class, world.step()).getFirst().node();
+        NodeName told =
+                only(ValkeyAction.Failover.class, world.step()).getFirst().node();
 
         assertThat(scene.nodes)
                 .filteredOn(node -> VolumeNotes.standing(world.volume(node)) == VolumeNotes.Standing.HEIR)
@@ -98,7 +102,8 @@ class ClaimNotesTest {
 
     @Test
     void theClusterOwnsItsClaimsOnlyWithWhenDeletedDelete() {
-        world.storage = Optional.of(new Storage("1Gi", Optional.empty(), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.DELETE));
+        world.storage = Optional.of(
+                new Storage("1Gi", Optional.empty(), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.DELETE));
         world.step();
         assertThat(world.volumes.values()).allMatch(volume -> volume.owner().isPresent());
 

@@ -37,6 +37,7 @@ final class EditedReading {
     }
 
     Reading reading() {
-        return new Reading(state, detail, nodes, writtenAt, old.tornBytes(), freeBytes, old.stamp(), version, transactions);
+        return new Reading(
+                state, detail, nodes, writtenAt, old.tornBytes(), freeBytes, old.stamp(), version, transactions);
     }
 }

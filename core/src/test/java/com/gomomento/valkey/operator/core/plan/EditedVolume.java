@@ -31,7 +31,18 @@ final class EditedVolume {
     }
 
     Volume volume() {
-        return new Volume(name, old.uid(), old.version(), old.shard(), owner, bound, terminating, old.className(),
-                requestedBytes, capacityBytes, notes, stranger);
+        return new Volume(
+                name,
+                old.uid(),
+                old.version(),
+                old.shard(),
+                owner,
+                bound,
+                terminating,
+                old.className(),
+                requestedBytes,
+                capacityBytes,
+                notes,
+                stranger);
     }
 }

@@ -31,9 +31,10 @@ class InheritedVolumesTest {
         Plan plan = world.step();
 
         assertThat(said(plan)).contains("taking over 2 volumes of a deleted cluster of this name");
-        assertThat(world.volumes.values()).allSatisfy(volume -> assertThat(volume.annotations())
-                .containsEntry(VolumeNotes.CLUSTER, "uid-2")
-                .containsEntry(VolumeNotes.LEFT_BY, "uid-1"));
+        assertThat(world.volumes.values())
+                .allSatisfy(volume -> assertThat(volume.annotations())
+                        .containsEntry(VolumeNotes.CLUSTER, "uid-2")
+                        .containsEntry(VolumeNotes.LEFT_BY, "uid-1"));
     }
 
     @Test
@@ -142,8 +143,12 @@ class InheritedVolumesTest {
 
     private void assertRefused(String words) {
         Plan plan = world.step();
-        assertThat(plan.reasons()).anyMatch(reason -> reason.kind() == Reason.Kind.INPUT && reason.text().contains(words));
-        assertThat(plan.actions()).noneMatch(VolumeAction.class::isInstance).noneMatch(KubernetesAction.CreateMember.class::isInstance);
+        assertThat(plan.reasons())
+                .anyMatch(reason ->
+                        reason.kind() == Reason.Kind.INPUT && reason.text().contains(words));
+        assertThat(plan.actions())
+                .noneMatch(VolumeAction.class::isInstance)
+                .noneMatch(KubernetesAction.CreateMember.class::isInstance);
     }
 
     private String clusterOf(SceneNode node) {

@@ -66,13 +66,15 @@ class NewestVolumeTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1, true", "3, 2, false", "4, 2, true", "4, 3, false"})
-    void aReplicasVolumeIsWaitedForIfTheShardsThatAreOutOfReachCouldHaveElectedIt(int shards, int away, boolean starts) {
+    void aReplicasVolumeIsWaitedForIfTheShardsThatAreOutOfReachCouldHaveElectedIt(
+            int shards, int away, boolean starts) {
         VolumeScene large = new VolumeScene(shards, 1);
         large.kill(large.scene.nodes);
         large.away(large.scene.node(0, 1));
         large.scene.nodes.stream().filter(node -> node.shard >= shards - away).forEach(large::away);
 
-        assertThat(startedVolumes(large.stepAfter(16)).contains(volumeOf(large.scene.node(0, 0)))).isEqualTo(starts);
+        assertThat(startedVolumes(large.stepAfter(16)).contains(volumeOf(large.scene.node(0, 0))))
+                .isEqualTo(starts);
     }
 
     @Test
@@ -101,19 +103,23 @@ class NewestVolumeTest {
         assertThat(startedVolumes(world.step()).contains(volumeOf(primary))).isEqualTo(!voted);
 
         world.pods.release(started);
-        assertThat(startedVolumes(world.step()).contains(volumeOf(primary))).as("after it has joined").isEqualTo(!voted);
+        assertThat(startedVolumes(world.step()).contains(volumeOf(primary)))
+                .as("after it has joined")
+                .isEqualTo(!voted);
     }
 
     @ParameterizedTest
     @CsvSource({"COMPLETE, CURRENT, true", "OUTDATED, CURRENT, false", "COMPLETE, SUPERSEDED, false"})
-    void aSupersededVolumeIsNotWaitedForBesideACompleteAndCurrentOne(Reading.State state, VolumeNotes.Standing standing, boolean starts) {
+    void aSupersededVolumeIsNotWaitedForBesideACompleteAndCurrentOne(
+            Reading.State state, VolumeNotes.Standing standing, boolean starts) {
         world.kill(List.of(primary, replica));
         world.note(primary, VolumeNotes.Standing.SUPERSEDED);
         world.away(primary);
         world.note(replica, standing);
         world.read(replica, state);
 
-        assertThat(startedVolumes(world.stepAfter(16)).contains(volumeOf(replica))).isEqualTo(starts);
+        assertThat(startedVolumes(world.stepAfter(16)).contains(volumeOf(replica)))
+                .isEqualTo(starts);
     }
 
     @Test
@@ -144,8 +150,11 @@ class NewestVolumeTest {
         world.note(replica, Role.PRIMARY, scene.nextEpoch(), primary.slots);
         world.skip(replica);
 
-        assertThat(world.step().status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(primary));
-        assertThat(world.step().status().loss()).as("the volume is noted as skipped").isEmpty();
+        assertThat(world.step().status().loss().orElseThrow())
+                .contains("starts from the older volume " + volumeOf(primary));
+        assertThat(world.step().status().loss())
+                .as("the volume is noted as skipped")
+                .isEmpty();
     }
 
     @Test
@@ -186,8 +195,14 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HEIR, COMPLETE, 1, true", "HEIR, COMPLETE, 0, false", "HEIR, OUTDATED, 1, false", "CURRENT, COMPLETE, 1, false"})
-    void anHeirWithAnEmptyNodesFileStartsIfItIsCompleteAndWroteAfterThePrimary(VolumeNotes.Standing standing, Reading.State state, int secondsLater, boolean wins) {
+    @CsvSource({
+        "HEIR, COMPLETE, 1, true",
+        "HEIR, COMPLETE, 0, false",
+        "HEIR, OUTDATED, 1, false",
+        "CURRENT, COMPLETE, 1, false"
+    })
+    void anHeirWithAnEmptyNodesFileStartsIfItIsCompleteAndWroteAfterThePrimary(
+            VolumeNotes.Standing standing, Reading.State state, int secondsLater, boolean wins) {
         world.kill(List.of(primary, replica));
         world.note(replica, standing);
         world.reread(replica, files -> {

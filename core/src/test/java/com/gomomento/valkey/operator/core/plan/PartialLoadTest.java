@@ -93,7 +93,8 @@ class PartialLoadTest {
         assertThat(plan.status().loss()).isEmpty();
         assertThat(said(plan))
                 .contains("its data needs 55 MiB, and it would evict keys down to 50 MiB")
-                .contains("to go on and evict them: kubectl annotate --overwrite -n shop valkeycluster/cache " + ACCEPT + "=" + volumeOf(primary));
+                .contains("to go on and evict them: kubectl annotate --overwrite -n shop valkeycluster/cache " + ACCEPT
+                        + "=" + volumeOf(primary));
     }
 
     @Test
@@ -101,14 +102,21 @@ class PartialLoadTest {
         SceneNode started = loadWith("volatile-lru", 80 * MIB);
         accept();
 
-        assertThat(world.step().status().loss().orElseThrow()).contains("with less memory than its data needs, and evicts keys");
+        assertThat(world.step().status().loss().orElseThrow())
+                .contains("with less memory than its data needs, and evicts keys");
         assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.SKIPPED);
         assertThat(released(world.step())).containsExactly(started.name);
     }
 
     @ParameterizedTest
-    @CsvSource({"noeviction, false, true", "noeviction, true, true", "allkeys-lru, false, true", "allkeys-lru, true, false"})
-    void anAllkeysPolicyKeepsTooMuchDataOutOnlyInAClusterThatWasCreatedAgain(String policy, boolean again, boolean joins) {
+    @CsvSource({
+        "noeviction, false, true",
+        "noeviction, true, true",
+        "allkeys-lru, false, true",
+        "allkeys-lru, true, false"
+    })
+    void anAllkeysPolicyKeepsTooMuchDataOutOnlyInAClusterThatWasCreatedAgain(
+            String policy, boolean again, boolean joins) {
         SceneNode started = loadWith(policy, 80 * MIB);
         world.change(primary, volume -> {
             volume.notes.remove("valkey.gomomento.com/last-server");
@@ -144,7 +152,8 @@ class PartialLoadTest {
 
         Plan plan = world.step();
 
-        assertThat(changes(started, plan)).isEqualTo(Map.of(POLICY, "allkeys-lru", "propagation-error-behavior", "ignore"));
+        assertThat(changes(started, plan))
+                .isEqualTo(Map.of(POLICY, "allkeys-lru", "propagation-error-behavior", "ignore"));
         assertThat(released(plan)).isEmpty();
 
         started.tells.putAll(changes(started, plan));
@@ -159,7 +168,8 @@ class PartialLoadTest {
 
         assertThat(changes(started, world.step()))
                 .containsEntry(POLICY, "volatile-lru")
-                .hasEntrySatisfying("maxmemory", bytes -> assertThat(Long.parseLong(bytes)).isBetween(80 * MIB, 400 * MIB));
+                .hasEntrySatisfying(
+                        "maxmemory", bytes -> assertThat(Long.parseLong(bytes)).isBetween(80 * MIB, 400 * MIB));
     }
 
     @Test
@@ -195,9 +205,10 @@ class PartialLoadTest {
 
         Plan plan = world.step();
         assertThat(starts(plan)).isEmpty();
-        assertThat(said(plan)).contains(
-                "once the back-off after its last crash is over; give the server the databases and modules that it had",
-                ACCEPT + "=" + volumeOf(primary));
+        assertThat(said(plan))
+                .contains(
+                        "once the back-off after its last crash is over; give the server the databases and modules that it had",
+                        ACCEPT + "=" + volumeOf(primary));
 
         accept();
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
@@ -206,7 +217,9 @@ class PartialLoadTest {
     @Test
     void otherCrashesOfferNoPartialLoadAndKeepTheirBackOff() {
         crashTwice("Segmentation fault");
-        assertThat(said(world.step())).contains("once the back-off after its last crash is over\n").doesNotContain(ACCEPT);
+        assertThat(said(world.step()))
+                .contains("once the back-off after its last crash is over\n")
+                .doesNotContain(ACCEPT);
 
         accept();
         assertThat(starts(world.step())).isEmpty();

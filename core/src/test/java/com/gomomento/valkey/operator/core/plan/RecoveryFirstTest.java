@@ -47,7 +47,8 @@ class RecoveryFirstTest {
         world.giveVolume(successor);
         world.kill(List.of(primary, replica));
 
-        world.pods.pend(created(world.step()), new PodView.Unschedulable("didn't match pod topology spread constraints"));
+        world.pods.pend(
+                created(world.step()), new PodView.Unschedulable("didn't match pod topology spread constraints"));
 
         assertThat(deletedPods(world.step())).containsExactly(successor.name);
     }
@@ -180,14 +181,17 @@ class RecoveryFirstTest {
 
     @Test
     void theLastServerIsAlsoTriedAfterACrashButNotWithANoteThatSomebodyHasChanged() {
-        SceneNode failing =
-                world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("", "")).died("OOMKilled", 137, "");
+        SceneNode failing = world.pods
+                .pend(world.startDuringUpdate(), new PodView.Waiting("", ""))
+                .died("OOMKilled", 137, "");
         world.step();
         scene.nodes.remove(failing);
 
         assertThat(created(world.stepAfter(5)).spec().server().image()).isEqualTo(primary.image);
 
-        world.change(primary, volume -> volume.notes.replaceAll((_, text) -> text.replace("docker.io/valkey", "example.com/other")));
+        world.change(
+                primary,
+                volume -> volume.notes.replaceAll((_, text) -> text.replace("docker.io/valkey", "example.com/other")));
         assertThat(created(world.step()).spec().server().image()).isEqualTo("docker.io/valkey/valkey:9.1.99");
 
         Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
@@ -201,7 +205,8 @@ class RecoveryFirstTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theLastServerOutlastsARotationOfThePasswords(boolean firstSeenAfterTheSwitch) {
-        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing =
+                world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         Credentials next = new Credentials(SecretText.of("next-operator-pw"), SecretText.of("next-repl-pw"), "1");
         scene.rotation = Optional.of(new Rotation(scene.credentials, next));
         if (firstSeenAfterTheSwitch) {
@@ -216,7 +221,8 @@ class RecoveryFirstTest {
 
     @Test
     void theLastServerIsUnknownOnceThePasswordsAreLost() {
-        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing =
+                world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         scene.credentials = new Credentials(SecretText.of("new-operator-pw"), SecretText.of("new-repl-pw"));
 
         assertThat(imageAfter(failing)).endsWith(":9.1.99");
@@ -224,7 +230,8 @@ class RecoveryFirstTest {
 
     @Test
     void theLastServerStartsAlthoughItsValkeyImageWasDeleted() {
-        SceneNode failing = world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
+        SceneNode failing =
+                world.pods.pend(world.startDuringUpdate(), new PodView.Waiting("ImagePullBackOff", "not found"));
         scene.unusable = Optional.of("there is no ValkeyImage of that name");
 
         assertThat(imageAfter(failing)).isEqualTo(primary.image);

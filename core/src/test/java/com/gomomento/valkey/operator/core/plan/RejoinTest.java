@@ -140,7 +140,8 @@ class RejoinTest {
 
     @Test
     void theUserIsOfferedTheNextVolumeAfterThePodHasNotStartedForHalfAMinute() {
-        SceneNode pending = world.pods.pend(memberOnVolume(), new PodView.Waiting("ContainerCreating", "attach failed"));
+        SceneNode pending =
+                world.pods.pend(memberOnVolume(), new PodView.Waiting("ContainerCreating", "attach failed"));
 
         assertThat(said(world.stepAfter(29))).doesNotContain("skip-volumes");
         assertThat(said(world.stepAfter(1)))
@@ -252,7 +253,8 @@ class RejoinTest {
     void theVolumeBelongsToTheNewServerOnlyOnceThatHasJoined() {
         SceneNode started = world.pods.load(memberOnVolume());
         world.step();
-        assertThat(VolumeNotes.position(world.volume(primary)).map(Position::id)).contains(primary.id);
+        assertThat(VolumeNotes.position(world.volume(primary)).map(Position::id))
+                .contains(primary.id);
 
         world.pods.release(started);
         Plan plan = world.step();

@@ -47,7 +47,8 @@ class RoomForStartTest {
         assertThat(evictedAfter(15)).isEmpty();
 
         assertThat(evictedAfter(1)).containsExactly(neighbour.name);
-        assertThat(said(world.step())).contains("removing pod " + neighbour.name + ", because shard 0 needs its room to start from a volume");
+        assertThat(said(world.step()))
+                .contains("removing pod " + neighbour.name + ", because shard 0 needs its room to start from a volume");
     }
 
     @Test
@@ -110,7 +111,9 @@ class RoomForStartTest {
         crowd();
         evictOneAfter(16);
 
-        assertThat(evictedAfter(14)).as("the scheduler may not have seen the room yet").isEmpty();
+        assertThat(evictedAfter(14))
+                .as("the scheduler may not have seen the room yet")
+                .isEmpty();
         evictOneAfter(1);
         evictOneAfter(15);
 
@@ -195,7 +198,9 @@ class RoomForStartTest {
         "node.kubernetes.io/unschedulable node.kubernetes.io/not-ready, NoSchedule, 0"
     })
     void noPodLeavesAKubernetesNodeWhoseTaintsWouldKeepTheShardAwayAnyway(String keys, String effect, int evicted) {
-        List<Machine.Taint> taints = Stream.of(keys.split(" ", -1)).map(key -> new Machine.Taint(key, "", effect)).toList();
+        List<Machine.Taint> taints = Stream.of(keys.split(" ", -1))
+                .map(key -> new Machine.Taint(key, "", effect))
+                .toList();
         scene.machines.put(primary.machine, new Machine(Map.of(), taints));
         crowd();
 
@@ -219,7 +224,14 @@ class RoomForStartTest {
         VolumeReader reader = Objects.requireNonNull(world.readers.get(volumeOf(primary)));
         world.readers.put(
                 reader.volume(),
-                new VolumeReader(reader.volume(), reader.uid(), reader.createdAt(), false, Optional.of("machine-1"), Optional.empty(), reader.result()));
+                new VolumeReader(
+                        reader.volume(),
+                        reader.uid(),
+                        reader.createdAt(),
+                        false,
+                        Optional.of("machine-1"),
+                        Optional.empty(),
+                        reader.result()));
         world.pods.pend(created(world.step()), new PodView.Unschedulable(NO_MEMORY));
         world.readers.clear();
 
@@ -227,7 +239,9 @@ class RoomForStartTest {
     }
 
     private void killShard() {
-        world.kill(scene.nodes.stream().filter(node -> node.shard == 0 && node.ordinal < 3).toList());
+        world.kill(scene.nodes.stream()
+                .filter(node -> node.shard == 0 && node.ordinal < 3)
+                .toList());
     }
 
     /** The first shard is down, and its new pod finds no room on the Kubernetes node of its volume. */
@@ -243,7 +257,8 @@ class RoomForStartTest {
         return deletedPods(world.step()).stream()
                 .distinct()
                 .filter(name -> scene.node(name).phase != PodView.Phase.FAILED)
-                .filter(name -> !scene.node(name).pod().orElseThrow().annotations().containsKey(Start.ANNOTATION))
+                .filter(name ->
+                        !scene.node(name).pod().orElseThrow().annotations().containsKey(Start.ANNOTATION))
                 .toList();
     }
 

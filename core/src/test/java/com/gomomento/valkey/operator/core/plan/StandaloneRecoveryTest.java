@@ -45,14 +45,16 @@ class StandaloneRecoveryTest {
         SceneNode started = world.pods.load(created(first));
 
         assertThat(only(ValkeyAction.ClaimSlots.class, world.step()))
-                .containsExactly(new ValkeyAction.ClaimSlots(started.name, started.id, SlotSet.ALL, new ConfigEpoch(2)));
+                .containsExactly(
+                        new ValkeyAction.ClaimSlots(started.name, started.id, SlotSet.ALL, new ConfigEpoch(2)));
 
         world.pods.release(started);
         started.slots = SlotSet.ALL;
         started.epoch = 2;
         Plan plan = world.step();
         assertThat(deletedPods(plan)).isEmpty();
-        assertThat(VolumeNotes.position(world.volume(primary))).contains(new Position(started.id, Role.PRIMARY, 2, SlotSet.ALL));
+        assertThat(VolumeNotes.position(world.volume(primary)))
+                .contains(new Position(started.id, Role.PRIMARY, 2, SlotSet.ALL));
     }
 
     @Test
@@ -85,9 +87,13 @@ class StandaloneRecoveryTest {
         Plan plan = world.step();
 
         assertThat(starts(plan)).isEmpty();
-        assertThat(said(plan)).contains("from volume " + volumeOf(replica) + " once the PersistentVolumeClaims say which was the last primary's");
-        assertThat(VolumeNotes.position(world.volume(replica))).contains(new Position(replica.id, Role.PRIMARY, 2, SlotSet.ALL));
-        assertThat(VolumeNotes.position(world.volume(primary))).contains(new Position(primary.id, Role.PRIMARY, 1, SlotSet.ALL));
+        assertThat(said(plan))
+                .contains("from volume " + volumeOf(replica)
+                        + " once the PersistentVolumeClaims say which was the last primary's");
+        assertThat(VolumeNotes.position(world.volume(replica)))
+                .contains(new Position(replica.id, Role.PRIMARY, 2, SlotSet.ALL));
+        assertThat(VolumeNotes.position(world.volume(primary)))
+                .contains(new Position(primary.id, Role.PRIMARY, 1, SlotSet.ALL));
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
     }
 
@@ -96,7 +102,8 @@ class StandaloneRecoveryTest {
         world.note(replica, Role.PRIMARY, 1, SlotSet.ALL);
 
         assertThat(startedVolumes(world.stepAfter(1))).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.position(world.volume(replica)).map(Position::role)).contains(Role.REPLICA);
+        assertThat(VolumeNotes.position(world.volume(replica)).map(Position::role))
+                .contains(Role.REPLICA);
     }
 
     @Test
@@ -104,7 +111,8 @@ class StandaloneRecoveryTest {
         world.note(primary, Role.PRIMARY, 5, SlotSet.ALL);
 
         assertThat(starts(world.step()).getFirst().position().epoch()).isEqualTo(6);
-        assertThat(VolumeNotes.position(world.volume(primary)).map(Position::epoch)).contains(5L);
+        assertThat(VolumeNotes.position(world.volume(primary)).map(Position::epoch))
+                .contains(5L);
     }
 
     @Test

@@ -28,7 +28,6 @@ class StartPodTest {
     private final VolumeScene world = new VolumeScene(3, 1);
     private final Scene scene = world.scene;
     private final SceneNode primary = scene.node(0, 0);
-    private final SceneNode replica = scene.node(0, 1);
 
     @Test
     void theMessageSaysWhyTheLastServerIsStartedInsteadOfTheSpecs() {
@@ -36,7 +35,8 @@ class StartPodTest {
         scene.version = "8.1.1";
         world.kill(scene.nodes);
 
-        assertThat(said(world.step())).contains("of its last server, because the spec's Valkey is too old for its files");
+        assertThat(said(world.step()))
+                .contains("of its last server, because the spec's Valkey is too old for its files");
     }
 
     @Test
@@ -127,18 +127,30 @@ class StartPodTest {
 
     @Test
     void thePodMayRunWhereTheSpecOrTheVolumesLastPodAllows() {
-        Toleration spot = new Toleration(Optional.of("spot"), Optional.of("Exists"), Optional.empty(), Optional.empty(), OptionalLong.empty());
-        AffinityTerm large = new AffinityTerm(AffinityTerm.Kind.NODE, AffinityTerm.REQUIRED, "", List.of(new AffinityTerm.Requirement("size", "In", List.of("large"))));
+        Toleration spot = new Toleration(
+                Optional.of("spot"), Optional.of("Exists"), Optional.empty(), Optional.empty(), OptionalLong.empty());
+        AffinityTerm large = new AffinityTerm(
+                AffinityTerm.Kind.NODE,
+                AffinityTerm.REQUIRED,
+                "",
+                List.of(new AffinityTerm.Requirement("size", "In", List.of("large"))));
         change(
                 new Placement(List.of(), ZoneSpread.REQUIRED, Map.of("pool", "old"), List.of(spot)),
-                new Placement(List.of(), ZoneSpread.REQUIRED, Scene.sorted(Map.of("pool", "new")), List.of(), List.of(large)));
+                new Placement(
+                        List.of(),
+                        ZoneSpread.REQUIRED,
+                        Scene.sorted(Map.of("pool", "new")),
+                        List.of(),
+                        List.of(large)));
 
         Placement placement = placementOfStart();
 
-        assertThat(Stream.of("old small", "new large", "new small", "other large").filter(words -> {
-                    String[] labels = words.split(" ", -1);
-                    return new Machine(Map.of("pool", labels[0], "size", labels[1]), List.of()).matches(placement);
-                }))
+        assertThat(Stream.of("old small", "new large", "new small", "other large")
+                        .filter(words -> {
+                            String[] labels = words.split(" ", -1);
+                            return new Machine(Map.of("pool", labels[0], "size", labels[1]), List.of())
+                                    .matches(placement);
+                        }))
                 .containsExactly("old small", "new large");
         assertThat(placement.tolerations()).containsExactly(spot);
     }
@@ -148,6 +160,20 @@ class StartPodTest {
         change(Placement.ANYWHERE, inPool("new"));
 
         assertThat(new Machine(Map.of(), List.of()).matches(placementOfStart())).isTrue();
+    }
+
+    @Test
+    void aPodThatIsFirstSeenAfterTheChangeTellsWhereItsVolumeMayStart() {
+        scene.placement = inPool("old");
+        world.pods.keepOld();
+        scene.placement = inPool("new");
+        world.step();
+
+        Placement placement = placementOfStart();
+
+        assertThat(Stream.of("old", "new", "other")
+                        .filter(pool -> new Machine(Map.of("pool", pool), List.of()).matches(placement)))
+                .containsExactly("old", "new");
     }
 
     @Test
@@ -190,9 +216,15 @@ class StartPodTest {
 
         Placement placement = placementOfStart();
 
-        assertThat(placement.tolerations()).extracting(Toleration::key).containsExactly(Optional.of(Machine.Taint.CORDON.key()));
-        assertThat(placement.affinity()).containsExactly(new AffinityTerm(
-                AffinityTerm.Kind.NODE, 100, "", List.of(new AffinityTerm.Requirement(HOST, "NotIn", List.of("machine-0", "machine-2")))));
+        assertThat(placement.tolerations())
+                .extracting(Toleration::key)
+                .containsExactly(Optional.of(Machine.Taint.CORDON.key()));
+        assertThat(placement.affinity())
+                .containsExactly(new AffinityTerm(
+                        AffinityTerm.Kind.NODE,
+                        100,
+                        "",
+                        List.of(new AffinityTerm.Requirement(HOST, "NotIn", List.of("machine-0", "machine-2")))));
     }
 
     @Test

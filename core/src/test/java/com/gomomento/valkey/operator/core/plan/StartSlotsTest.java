@@ -46,7 +46,11 @@ class StartSlotsTest {
     void aSlotThatALiveShardHasOpenTowardsTheVolumeIsOpenOnThatEndToo() {
         world.kill(List.of(primary, replica));
         int ofThird = third.slots.ranges().getFirst().first();
-        VolumeScene.open(second, new OpenSlot(1, false, primary.id), new OpenSlot(2, false, third.id), new OpenSlot(ofThird, false, third.id));
+        VolumeScene.open(
+                second,
+                new OpenSlot(1, false, primary.id),
+                new OpenSlot(2, false, third.id),
+                new OpenSlot(ofThird, false, third.id));
 
         assertThat(start().openSlots()).containsExactly(new OpenSlot(1, true, second.id));
     }
@@ -78,7 +82,8 @@ class StartSlotsTest {
         List<Start> starts = starts(world.step());
 
         assertThat(starts.get(1).volume()).isEqualTo(volumeOf(scene.node(1, 1)));
-        assertThat(starts.get(0).openSlots()).containsExactly(new OpenSlot(1, true, starts.get(1).position().id()));
+        assertThat(starts.get(0).openSlots())
+                .containsExactly(new OpenSlot(1, true, starts.get(1).position().id()));
     }
 
     @Test
@@ -146,9 +151,21 @@ class StartSlotsTest {
     }
 
     @Test
+    void aPrimarysVolumeKeepsASlotThatAReplicaWithANewerEpochStillNames() {
+        SceneNode behind = scene.node(2, 1);
+        world.kill(scene.nodes);
+        world.skip(third);
+        world.reread(behind, files -> files.stoodAt(Role.REPLICA, 9, third.slots.plus(SlotSet.of(0))));
+
+        assertThat(start().position().slots()).isEqualTo(primary.slots);
+    }
+
+    @Test
     void theOldViewOfALiveReplicaTakesNoSlotFromAVolume() {
         world.kill(List.of(primary, replica));
-        scene.node(1, 1).delusions.put(second.id, Optional.of(Plans.primaryLine(second.id, second.slots.plus(SlotSet.of(0)), false)));
+        scene.node(1, 1)
+                .delusions
+                .put(second.id, Optional.of(Plans.primaryLine(second.id, second.slots.plus(SlotSet.of(0)), false)));
 
         assertThat(start().position().slots()).isEqualTo(primary.slots);
     }
@@ -214,7 +231,8 @@ class StartSlotsTest {
         Plan plan = world.step();
 
         assertThat(starts(plan)).isEmpty();
-        assertThat(said(plan)).contains("from volume " + volumeOf(primary) + " once the ConfigMap and the Secrets exist");
+        assertThat(said(plan))
+                .contains("from volume " + volumeOf(primary) + " once the ConfigMap and the Secrets exist");
     }
 
     private Start start() {

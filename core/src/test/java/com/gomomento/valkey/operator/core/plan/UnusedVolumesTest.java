@@ -42,7 +42,9 @@ class UnusedVolumesTest {
                 "owned", volume -> volume.owner = Optional.of("uid-0"),
                 "mounted", volume -> volume.stranger = Optional.of("orphan"),
                 "of no cluster", volume -> volume.notes.remove(VolumeNotes.CLUSTER),
-                "restored from a snapshot", volume -> volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(world.volume(primary), VolumeNotes.POSITION)));
+                "restored from a snapshot",
+                        volume -> volume.notes.put(
+                                VolumeNotes.POSITION, VolumeNotes.text(world.volume(primary), VolumeNotes.POSITION)));
 
         doubts.forEach((what, doubt) -> {
             leavePendingClaim(doubt);
@@ -62,25 +64,29 @@ class UnusedVolumesTest {
     void theNewestUnusedVolumeStaysUntilAReplicaHasTheDataOnItsDisk() {
         world.change(world.volume(replica), volume -> {
             volume.name = "a-older";
-            volume.notes.put(VolumeNotes.POSITION, VolumeNotes.text(new Position(replica.id, Role.REPLICA, 0, primary.slots)));
+            volume.notes.put(
+                    VolumeNotes.POSITION, VolumeNotes.text(new Position(replica.id, Role.REPLICA, 0, primary.slots)));
         });
         scene.nodes.remove(replica);
 
         Plan plan = world.step();
 
         assertThat(deletedVolumes(plan)).containsExactly("a-older");
-        assertThat(plan.nextSteps()).anyMatch(step -> step.contains("a replica of shard 0 has written its append-only file"));
+        assertThat(plan.nextSteps())
+                .anyMatch(step -> step.contains("a replica of shard 0 has written its append-only file"));
         assertThat(advice(plan)).isEmpty();
     }
 
     @Test
     void aVolumeThatIsDeletedIsNotWrittenToAndThePrimaryIsAskedOnceMore() {
-        dropReplicas();
+        scene.replicas = 0;
+        scene.nodes.remove(replica);
 
         Plan plan = world.step();
 
         assertThat(only(VolumeAction.Mark.class, plan)).isEmpty();
-        assertThat(only(VolumeAction.Delete.class, plan)).contains(new VolumeAction.Delete(world.volume(replica), List.of(primary.name)));
+        assertThat(only(VolumeAction.Delete.class, plan))
+                .contains(new VolumeAction.Delete(world.volume(replica), List.of(primary.name)));
     }
 
     @Test
@@ -99,7 +105,8 @@ class UnusedVolumesTest {
         Plan plan = world.step();
 
         assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(replica));
-        assertThat(advice(plan)).contains("the unused volume " + volumeOf(replica) + " has a higher epoch than its shard's primary");
+        assertThat(advice(plan))
+                .contains("the unused volume " + volumeOf(replica) + " has a higher epoch than its shard's primary");
         assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
     }
 
@@ -120,7 +127,9 @@ class UnusedVolumesTest {
         taker.slots = SlotSet.ALL.minus(primary.slots);
         taker.joined = false;
         taker.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
-        assertThat(deletedVolumes(world.step())).as("the taker's file is not written").isEmpty();
+        assertThat(deletedVolumes(world.step()))
+                .as("the taker's file is not written")
+                .isEmpty();
 
         taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
         VolumeScene.open(primary, new OpenSlot(1, true, taker.id));
@@ -147,7 +156,9 @@ class UnusedVolumesTest {
         assertThat(deletedVolumes(world.step())).isEmpty();
 
         world.change(primary, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
-        assertThat(deletedVolumes(world.step())).as("a primary's counts without the note").isEmpty();
+        assertThat(deletedVolumes(world.step()))
+                .as("a primary's counts without the note")
+                .isEmpty();
 
         replica.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
         assertThat(deletedVolumes(world.step())).containsExactly(volumeOf(primary));

@@ -47,11 +47,12 @@ class VolumeReadingTest {
         Plan plan = world.step();
 
         assertThat(starts(plan)).isEmpty();
-        assertThat(said(plan)).contains("shard 0 has no live copy and waits for volume " + volumeOf(primary)
-                + ", which may have its newest data (it is damaged: the manifest is missing; after a repair, delete pod "
-                + volumeOf(primary) + "-read); to go on from volume " + volumeOf(replica)
-                + " and lose the writes after 2026-11-30T12:00:01Z: kubectl annotate --overwrite -n shop valkeycluster/cache"
-                + " valkey.gomomento.com/skip-volumes=" + volumeOf(primary) + "\n");
+        assertThat(said(plan))
+                .contains("shard 0 has no live copy and waits for volume " + volumeOf(primary)
+                        + ", which may have its newest data (it is damaged: the manifest is missing; after a repair, delete pod "
+                        + volumeOf(primary) + "-read); to go on from volume " + volumeOf(replica)
+                        + " and lose the writes after 2026-11-30T12:00:01Z: kubectl annotate --overwrite -n shop valkeycluster/cache"
+                        + " valkey.gomomento.com/skip-volumes=" + volumeOf(primary) + "\n");
         assertThat(repeated(world.stepAfter(600))).isEmpty();
     }
 
@@ -72,7 +73,9 @@ class VolumeReadingTest {
         world.away(replica);
 
         assertThat(said(world.stepAfter(21)))
-                .contains("WITHOUT the shard's data", "skip-volumes=" + volumeOf(primary) + "," + volumeOf(replica) + "\n");
+                .contains(
+                        "WITHOUT the shard's data",
+                        "skip-volumes=" + volumeOf(primary) + "," + volumeOf(replica) + "\n");
     }
 
     @Test
@@ -123,7 +126,9 @@ class VolumeReadingTest {
 
         Plan plan = world.stepAfter(21);
         assertThat(starts(plan)).isEmpty();
-        assertThat(said(plan)).contains("no server can start on volume " + volumeOf(primary) + " because it is full; raise spec.storage.size");
+        assertThat(said(plan))
+                .contains("no server can start on volume " + volumeOf(primary)
+                        + " because it is full; raise spec.storage.size");
         assertThat(repeated(plan)).containsExactly(volumeOf(primary));
 
         world.reread(primary, files -> files.freeBytes++);
@@ -149,7 +154,9 @@ class VolumeReadingTest {
         Plan plan = world.stepAfter(40);
 
         assertThat(only(VolumeAction.Read.class, plan)).isEmpty();
-        assertThat(said(plan)).contains("(pod " + primary.name + " is not known to have stopped; bring Kubernetes node machine-0 back if you can)");
+        assertThat(said(plan))
+                .contains("(pod " + primary.name
+                        + " is not known to have stopped; bring Kubernetes node machine-0 back if you can)");
     }
 
     @Test
@@ -212,6 +219,13 @@ class VolumeReadingTest {
         world.giveVolume(scene.add(0, 2).blocked(new PodView.Waiting("ImagePullBackOff", "")));
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void theVolumeOfALiveServerWithoutDataIsNotWaitedFor() {
+        world.giveVolume(scene.add(0, 2));
+
+        assertThat(startedVolumes(world.stepAfter(1))).containsExactly(volumeOf(primary));
     }
 
     @Test
@@ -292,15 +306,26 @@ class VolumeReadingTest {
     private void reader(boolean terminating) {
         world.readers.put(
                 volumeOf(primary),
-                new VolumeReader(volumeOf(primary), "reader", scene.now, terminating, Optional.of(primary.machine), Optional.empty(), Optional.empty()));
+                new VolumeReader(
+                        volumeOf(primary),
+                        "reader",
+                        scene.now,
+                        terminating,
+                        Optional.of(primary.machine),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     private static List<String> read(Plan plan) {
-        return only(VolumeAction.Read.class, plan).stream().map(read -> read.volume().name()).toList();
+        return only(VolumeAction.Read.class, plan).stream()
+                .map(read -> read.volume().name())
+                .toList();
     }
 
     /** Returns the volumes whose pods are deleted. */
     private static List<String> repeated(Plan plan) {
-        return only(VolumeAction.DeleteReader.class, plan).stream().map(delete -> delete.reader().volume()).toList();
+        return only(VolumeAction.DeleteReader.class, plan).stream()
+                .map(delete -> delete.reader().volume())
+                .toList();
     }
 }

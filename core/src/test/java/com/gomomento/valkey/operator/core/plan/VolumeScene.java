@@ -140,29 +140,53 @@ final class VolumeScene {
     void refill(SceneNode primary) {
         Fill.Lost lost = new Fill.Lost(primary.slots, List.of(Scene.shard(primary.shard)));
         scene.told = Optional.of(new ClusterStatus(
-                ClusterState.ACTIVE, "", scene.generation, List.of(), scene.shards, List.of(), 0, 0, 0, Optional.empty(), "cache:6379",
+                ClusterState.ACTIVE,
+                "",
+                scene.generation,
+                List.of(),
+                scene.shards,
+                List.of(),
+                0,
+                0,
+                0,
+                Optional.empty(),
+                "cache:6379",
                 StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.RESTORE, Optional.of(lost), 0)))));
     }
 
     /** A live server says that it moves these slots key by key. */
     static void open(SceneNode node, OpenSlot... slots) {
         MemberBelief line = node.line();
-        node.delusions.put(node.id, Optional.of(new MemberBelief(
-                line.id(), line.ip(), line.hostname(), line.role(), line.primary(), line.health(), false, true, line.epoch(), line.slots(), List.of(slots))));
+        node.delusions.put(
+                node.id,
+                Optional.of(new MemberBelief(
+                        line.id(),
+                        line.ip(),
+                        line.hostname(),
+                        line.role(),
+                        line.primary(),
+                        line.health(),
+                        false,
+                        true,
+                        line.epoch(),
+                        line.slots(),
+                        List.of(slots))));
     }
 
     /** Plans, and carries out the writes to annotations. */
     Plan step() {
         Scene.Input input = scene.input();
         Observation seen = input.observation();
-        KubernetesView view = seen.kubernetes()
-                .withVolumes(new VolumeView(volumes, readers, drawbacks));
+        KubernetesView view = seen.kubernetes().withVolumes(new VolumeView(volumes, readers, drawbacks));
         if (routed.isPresent()) {
             view = view.withClientObjects(ClientObjects.of(List.of(slice(routed.get()))));
         }
         Plan plan = Planner.plan(
                 input.declaration()
-                        .withDetails(DeclarationDetails.NONE.withStorage(storage).withReach(reach).withBootstrap(bootstrap))
+                        .withDetails(DeclarationDetails.NONE
+                                .withStorage(storage)
+                                .withReach(reach)
+                                .withBootstrap(bootstrap))
                         .withRequests(requests),
                 scene.unusable.isPresent() ? input.resolution() : new Resolution.Resolved(spec()),
                 new Observation(view, seen.reports(), access),
@@ -181,12 +205,21 @@ final class VolumeScene {
 
     private ClusterSpec spec() {
         ClusterSpec spec = scene.spec();
-        return new ClusterSpec(spec.key(), spec.generation(), spec.shards(), spec.replicasPerShard(), spec.server(), spec.placement(), spec.acl(), spec.podAnnotations(),
+        return new ClusterSpec(
+                spec.key(),
+                spec.generation(),
+                spec.shards(),
+                spec.replicasPerShard(),
+                spec.server(),
+                spec.placement(),
+                spec.acl(),
+                spec.podAnnotations(),
                 new Endpoint(Endpoint.PLAIN.dnsDomain(), Optional.empty(), Optional.empty(), reach));
     }
 
     private static ClientObjects.Seen slice(Term term) {
-        ClientObject slice = new ClientObject.EndpointSlice(ServiceName.PRIMARY, ClientObject.Service.CLIENT_PORT, new TreeMap<>(), Optional.of(term));
+        ClientObject slice = new ClientObject.EndpointSlice(
+                ServiceName.PRIMARY, ClientObject.Service.CLIENT_PORT, new TreeMap<>(), Optional.of(term));
         return new ClientObjects.Seen(slice, "slice", "1", true, Optional.empty());
     }
 
@@ -219,16 +252,23 @@ final class VolumeScene {
     }
 
     static List<NodeName> deletedPods(Plan plan) {
-        return only(KubernetesAction.DeletePod.class, plan).stream().map(KubernetesAction.DeletePod::name).toList();
+        return only(KubernetesAction.DeletePod.class, plan).stream()
+                .map(KubernetesAction.DeletePod::name)
+                .toList();
     }
 
     /** Returns the servers on old volumes that a plan lets into a sharded cluster. */
     static List<NodeName> released(Plan plan) {
-        return only(ValkeyAction.Forget.class, plan).stream().filter(forget -> forget.forgotten().equals(Start.PLACEHOLDER)).map(ValkeyAction.Forget::node).toList();
+        return only(ValkeyAction.Forget.class, plan).stream()
+                .filter(forget -> forget.forgotten().equals(Start.PLACEHOLDER))
+                .map(ValkeyAction.Forget::node)
+                .toList();
     }
 
     static List<String> deletedVolumes(Plan plan) {
-        return only(VolumeAction.Delete.class, plan).stream().map(delete -> delete.volume().name()).toList();
+        return only(VolumeAction.Delete.class, plan).stream()
+                .map(delete -> delete.volume().name())
+                .toList();
     }
 
     /** Returns all reasons of a plan, a line each. The status message has room only for the first. */
@@ -238,7 +278,10 @@ final class VolumeScene {
 
     /** Returns the message of the condition NeedsAttention; empty text without it. */
     static String advice(Plan plan) {
-        return plan.status().condition("NeedsAttention").map(ClusterStatus.Condition::message).orElse("");
+        return plan.status()
+                .condition("NeedsAttention")
+                .map(ClusterStatus.Condition::message)
+                .orElse("");
     }
 
     /** All servers end just after the image was changed. Returns the first pod for shard 0. */
@@ -269,7 +312,8 @@ final class VolumeScene {
         Reading reading = new Reading(
                 state,
                 "",
-                Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open))).filter(_ -> !reach.isStandalone()),
+                Optional.of(new Reading.Nodes(position, currentEpoch, List.of(open)))
+                        .filter(_ -> !reach.isStandalone()),
                 Scene.NOW.plusSeconds(node.ordinal),
                 0,
                 GIB,
@@ -279,7 +323,10 @@ final class VolumeScene {
 
     /** Changes what was read from a node's volume. */
     void reread(SceneNode node, Consumer<EditedReading> change) {
-        EditedReading edited = new EditedReading(Objects.requireNonNull(readers.get(volumeOf(node))).result().flatMap(Reading::parse).orElseThrow());
+        EditedReading edited = new EditedReading(Objects.requireNonNull(readers.get(volumeOf(node)))
+                .result()
+                .flatMap(Reading::parse)
+                .orElseThrow());
         change.accept(edited);
         report(node, Optional.empty(), Optional.of(edited.reading().text()));
     }

@@ -47,17 +47,22 @@ class VolumeUpkeepTest {
     void allServersSyncEachWriteWhileSlotsAreOpen() {
         VolumeScene.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
 
-        assertThat(told(VolumeDirectives.FSYNC)).hasSize(6).allSatisfy((_, value) -> assertThat(value).isEqualTo("always"));
+        assertThat(told(VolumeDirectives.FSYNC))
+                .hasSize(6)
+                .allSatisfy((_, value) -> assertThat(value).isEqualTo("always"));
     }
 
     @Test
     void aMoveThatHasBegunIsSyncedOnADiskThatFillsButNotOnOneThatFails() {
         VolumeScene.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
-        AppendOnlyFile filling = new AppendOnlyFile(VolumeScene.GIB - 1000, VolumeScene.GIB / 2, false, false, false, 0);
+        AppendOnlyFile filling =
+                new AppendOnlyFile(VolumeScene.GIB - 1000, VolumeScene.GIB / 2, false, false, false, 0);
         SceneNode bystander = scene.node(2, 0);
         replica.appendOnlyFile = Optional.of(filling);
         bystander.appendOnlyFile = Optional.of(filling);
-        assertThat(told(VolumeDirectives.FSYNC)).containsEntry(replica.name, "always").doesNotContainKey(bystander.name);
+        assertThat(told(VolumeDirectives.FSYNC))
+                .containsEntry(replica.name, "always")
+                .doesNotContainKey(bystander.name);
 
         replica.appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, true, 0));
         assertThat(told(VolumeDirectives.FSYNC)).doesNotContainKey(replica.name);
@@ -83,7 +88,9 @@ class VolumeUpkeepTest {
         primary.commands = 50_000;
         primary.tells.put(VolumeDirectives.REWRITE_FROM, USUAL);
         world.stepAfter(2);
-        assertThat(told(VolumeDirectives.REWRITE_FROM)).as("they are not put off").isEmpty();
+        assertThat(told(VolumeDirectives.REWRITE_FROM))
+                .as("they are not put off")
+                .isEmpty();
 
         primary.tells.put(VolumeDirectives.REWRITE_FROM, HALF);
         assertThat(told(VolumeDirectives.REWRITE_FROM)).isEmpty();
@@ -114,12 +121,15 @@ class VolumeUpkeepTest {
     @Test
     void podsAreReplacedIfTheirVolumesHaveNotGrownWithinFiveMinutes() {
         askForTwoGibibytes();
-        assertThat(only(KubernetesAction.CreateMember.class, world.stepAfter(300))).isEmpty();
+        assertThat(only(KubernetesAction.CreateMember.class, world.stepAfter(300)))
+                .isEmpty();
 
         Plan plan = world.stepAfter(1);
 
         assertThat(only(KubernetesAction.CreateMember.class, plan)).isNotEmpty();
-        assertThat(said(plan)).contains("Kubernetes does not expand the volumes, so their pods are replaced").doesNotContain("expanding");
+        assertThat(said(plan))
+                .contains("Kubernetes does not expand the volumes, so their pods are replaced")
+                .doesNotContain("expanding");
     }
 
     @Test
@@ -149,6 +159,7 @@ class VolumeUpkeepTest {
     private Map<NodeName, String> told(String directive) {
         return only(ValkeyAction.SetDirectives.class, world.step()).stream()
                 .filter(set -> set.changes().containsKey(directive))
-                .collect(Collectors.toMap(ValkeyAction.SetDirectives::node, set -> set.changes().getOrDefault(directive, "")));
+                .collect(Collectors.toMap(
+                        ValkeyAction.SetDirectives::node, set -> set.changes().getOrDefault(directive, "")));
     }
 }

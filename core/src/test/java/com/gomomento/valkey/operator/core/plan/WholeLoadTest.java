@@ -79,7 +79,8 @@ class WholeLoadTest {
     void theVolumeOfADeletedClusterWaitsForAValkeyThatCanLoadIt(
             String reader, String writer, boolean transactions, String refusal) {
         // The notes about the last server are sealed with the passwords of that cluster.
-        scene.nodes.forEach(node -> world.change(node, volume -> volume.notes.remove("valkey.gomomento.com/last-server")));
+        scene.nodes.forEach(
+                node -> world.change(node, volume -> volume.notes.remove("valkey.gomomento.com/last-server")));
         scene.version = reader;
         world.kill(scene.nodes);
         read(writer, transactions);

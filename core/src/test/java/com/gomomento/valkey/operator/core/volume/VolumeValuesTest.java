@@ -27,7 +27,9 @@ class VolumeValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "large", "0", "-1Gi", "1GB"})
     void aSizeMustBeAPositiveQuantity(String size) {
-        assertThatIllegalArgumentException().isThrownBy(() -> Storage.of(size)).withMessageContaining("a quantity such as 10Gi");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Storage.of(size))
+                .withMessageContaining("a quantity such as 10Gi");
     }
 
     @Test
@@ -43,7 +45,10 @@ class VolumeValuesTest {
     void aMemberWhoseNameComesAgainGetsAnotherVolume() {
         String name = Volume.nameOf(MEMBER, "uid-1");
 
-        assertThat(name).matches("orders-37dad-[0-9a-f]{5}").isEqualTo(Volume.nameOf(MEMBER, "uid-1")).isNotEqualTo(Volume.nameOf(MEMBER, "uid-2"));
+        assertThat(name)
+                .matches("orders-37dad-[0-9a-f]{5}")
+                .isEqualTo(Volume.nameOf(MEMBER, "uid-1"))
+                .isNotEqualTo(Volume.nameOf(MEMBER, "uid-2"));
         assertThat(VolumeReader.nameOf(name)).isEqualTo(name + "-read");
     }
 
@@ -56,14 +61,22 @@ class VolumeValuesTest {
                 .containsSequence("--appenddirname", "appendonlydir")
                 .containsSequence("--appendfilename", "appendonly.aof")
                 .containsSequence("--no-appendfsync-on-rewrite", "no");
-        assertThat(List.of("appendonly", "appendfsync", "appenddirname", "appendfilename", "no-appendfsync-on-rewrite")).allMatch(VolumeDirectives::owns);
+        assertThat(List.of("appendonly", "appendfsync", "appenddirname", "appendfilename", "no-appendfsync-on-rewrite"))
+                .allMatch(VolumeDirectives::owns);
         assertThat(List.of("auto-aof-rewrite-min-size", "maxmemory")).noneMatch(VolumeDirectives::owns);
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false, false, true", "true, false, false, false", "false, true, false, false", "false, false, true, false"})
-    void aFileIsCompleteOnlyWithoutARewriteOrAFailure(boolean rewriting, boolean rewriteFailed, boolean writeFailed, boolean complete) {
-        assertThat(new AppendOnlyFile(1, 1, rewriting, rewriteFailed, writeFailed, 0).isComplete()).isEqualTo(complete);
+    @CsvSource({
+        "false, false, false, true",
+        "true, false, false, false",
+        "false, true, false, false",
+        "false, false, true, false"
+    })
+    void aFileIsCompleteOnlyWithoutARewriteOrAFailure(
+            boolean rewriting, boolean rewriteFailed, boolean writeFailed, boolean complete) {
+        assertThat(new AppendOnlyFile(1, 1, rewriting, rewriteFailed, writeFailed, 0).isComplete())
+                .isEqualTo(complete);
     }
 
     @Test
@@ -81,21 +94,35 @@ class VolumeValuesTest {
 
     @Test
     void openSlotsComeBackInAscendingOrderWhateverTheirPeers() {
-        List<OpenSlot> open = List.of(new OpenSlot(1, true, POSITION.id()), new OpenSlot(2, false, POSITION.id()), new OpenSlot(3, true, POSITION.id()));
+        List<OpenSlot> open = List.of(
+                new OpenSlot(1, true, POSITION.id()),
+                new OpenSlot(2, false, POSITION.id()),
+                new OpenSlot(3, true, POSITION.id()));
 
-        assertThat(Start.parse(start(open, SlotSet.EMPTY).text()).map(Start::openSlots)).contains(open);
+        assertThat(Start.parse(start(open, SlotSet.EMPTY).text()).map(Start::openSlots))
+                .contains(open);
     }
 
     @Test
     void aReadingOfAnEarlierReleaseNamesNoVersionAndUnknownLinesAreIgnored() {
         String text = "state=COMPLETE\ndetail=\nwrittenAt=5\ntornBytes=1\nfreeBytes=2\nstamp=s\nlater=fact\nno fact";
 
-        assertThat(Reading.parse(text)).contains(new Reading(Reading.State.COMPLETE, "", Optional.empty(), Instant.ofEpochSecond(5), 1, 2, "s", "", false));
+        assertThat(Reading.parse(text))
+                .contains(new Reading(
+                        Reading.State.COMPLETE, "", Optional.empty(), Instant.ofEpochSecond(5), 1, 2, "s", "", false));
     }
 
     @Test
     void aNoteThatSomebodyHasSpoiledCountsAsMissing() {
-        Volume volume = volume(Map.of(VolumeNotes.RESIZED_AT, "yesterday", VolumeNotes.STANDING, "BEST", VolumeNotes.POSITION, "id=", VolumeNotes.EARLIER_EPOCH, "12"));
+        Volume volume = volume(Map.of(
+                VolumeNotes.RESIZED_AT,
+                "yesterday",
+                VolumeNotes.STANDING,
+                "BEST",
+                VolumeNotes.POSITION,
+                "id=",
+                VolumeNotes.EARLIER_EPOCH,
+                "12"));
 
         assertThat(VolumeNotes.number(volume, VolumeNotes.RESIZED_AT)).isEmpty();
         assertThat(VolumeNotes.standing(volume)).isEqualTo(VolumeNotes.Standing.CURRENT);
@@ -118,6 +145,18 @@ class VolumeValuesTest {
     }
 
     private static Volume volume(Map<String, String> notes) {
-        return new Volume("volume", "uid", "1", new ShardId(0), Optional.empty(), true, false, Optional.empty(), 1, 1, new TreeMap<>(notes), Optional.empty());
+        return new Volume(
+                "volume",
+                "uid",
+                "1",
+                new ShardId(0),
+                Optional.empty(),
+                true,
+                false,
+                Optional.empty(),
+                1,
+                1,
+                new TreeMap<>(notes),
+                Optional.empty());
     }
 }

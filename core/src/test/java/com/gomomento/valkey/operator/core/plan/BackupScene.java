@@ -8,6 +8,8 @@ import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupView;
+import com.gomomento.valkey.operator.core.backup.Backups;
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
@@ -24,6 +26,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.scene.Scene;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +36,7 @@ import java.util.TreeMap;
 
 /** A {@link Scene} with backups: it keeps what each step publishes, and the test plays the mover. */
 final class BackupScene {
-    static final Store STORE = new Store(new Store.Volume("backups"), Optional.empty());
+    static final Store STORE = Backups.VOLUME;
 
     final List<Backup> backups = new ArrayList<>();
     final List<Mover> movers = new ArrayList<>();
@@ -44,6 +47,11 @@ final class BackupScene {
     Optional<ClusterNote> note = Optional.empty();
 
     DeclarationDetails details = DeclarationDetails.NONE.withBackup(Optional.of(BackupSpec.of(STORE)));
+
+    /** The annotations of the ValkeyCluster. */
+    final Map<String, String> annotations = new TreeMap<>();
+
+    boolean backupsCanBeListed = true;
     boolean usersAreInForce = true;
     boolean scheduled = true;
     Optional<ClusterStatus> published;
@@ -60,6 +68,33 @@ final class BackupScene {
         scene.formed = true;
         scene.published = Optional.of(ClusterState.UPDATING);
         return scene;
+    }
+
+    /** Returns a new cluster of two shards whose slots have no owners yet. */
+    static BackupScene creating(Bootstrap bootstrap) {
+        BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
+        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(bootstrap));
+        return world;
+    }
+
+    /** Returns a new cluster of two shards whose mover copies. */
+    static BackupScene copying(Bootstrap bootstrap) {
+        BackupScene world = creating(bootstrap);
+        world.form();
+        world.report(MoverReport.Stage.COPYING, "");
+        world.step();
+        return world;
+    }
+
+    /** Gives a new cluster its slots, and takes the steps in which a mover can start. */
+    Plan form() {
+        step();
+        scene = Scene.active(2, 0);
+        return steps(3);
+    }
+
+    void onShardLoss(BackupSpec.OnShardLoss onLoss) {
+        ask(Optional.empty(), BackupSpec.Retention.FOR_EVER, onLoss);
     }
 
     void ask(Optional<Schedule> schedule, BackupSpec.Retention retention, BackupSpec.OnShardLoss onLoss) {
@@ -84,25 +119,22 @@ final class BackupScene {
     }
 
     static BackupStatus completed(String clusterUid, Instant at) {
-        return new BackupStatus(
-                BackupStatus.State.COMPLETED,
-                "",
-                Optional.of(new BackupStatus.Origin(clusterUid, STORE)),
-                Optional.of(new BackupStatus.Content(at, 1, 1)),
-                0,
-                Optional.empty(),
-                false);
+        return Backups.completed(clusterUid, STORE, at);
     }
 
     /** Plans, publishes, and carries out the writes for backups. */
     Plan step() {
         Scene.Input input = scene.input();
-        ClusterDeclaration declaration = input.declaration().withDetails(details);
+        ClusterDeclaration declaration =
+                input.declaration().withDetails(details).withRequests(annotations);
         Observation seen = input.observation();
         List<NodeName> proven = usersAreInForce ? List.copyOf(seen.reports().keySet()) : List.of();
+        KubernetesView view = withNote(seen.kubernetes());
         Observation observation = new Observation(
-                withNote(seen.kubernetes())
-                        .withBackups(new BackupView(backups, backups.stream().findFirst(), movers)),
+                backupsCanBeListed
+                        ? view.withBackups(
+                                new BackupView(backups, backups.stream().findFirst(), movers))
+                        : view,
                 seen.reports(),
                 new AccessReport(
                         Optional.of(new AccessReport.Users(Optional.of(scene.accessFile()), proven)),
@@ -136,8 +168,39 @@ final class BackupScene {
 
     /** Lets the only mover report. */
     void report(MoverReport.Stage stage, String message) {
+        report(MoverReport.of(stage, message));
+    }
+
+    void report(MoverReport report) {
         assertThat(movers).hasSize(1);
-        movers.replaceAll(mover -> mover.with(MoverReport.of(stage, message)));
+        movers.replaceAll(mover -> mover.with(report));
+    }
+
+    /** Takes steps until a mover exists, and returns the time of the last one. */
+    Instant awaitMover() {
+        for (int i = 0; i < 100 && movers.isEmpty(); i++) {
+            step();
+        }
+        assertThat(movers).hasSize(1);
+        return movers.getFirst().createdAt();
+    }
+
+    void pass(Duration time) {
+        scene.now = scene.now.plus(time);
+    }
+
+    BackupStatus status(String backup) {
+        return backups.stream()
+                .filter(each -> each.name().equals(backup))
+                .findFirst()
+                .orElseThrow()
+                .status();
+    }
+
+    /** Returns the job of the latest mover, which must be of this kind. */
+    <J extends MoverTask.Job> J job(Class<J> kind) {
+        assertThat(tasks).isNotEmpty();
+        return kind.cast(tasks.getLast().job());
     }
 
     Fill fill() {
@@ -170,7 +233,8 @@ final class BackupScene {
                                 old.clusterRef(),
                                 old.scheduled(),
                                 old.keep(),
-                                status));
+                                status,
+                                new Backup.Note(old.note().original(), true)));
             case BackupAction.Delete(Backup backup) -> backups.remove(backup);
             case BackupAction.Start(MoverTask task) ->
                 movers.add(new Mover(
@@ -186,7 +250,18 @@ final class BackupScene {
                         false,
                         MoverReport.of(MoverReport.Stage.STARTING, "")));
             case BackupAction.Stop stop -> movers.remove(stop.mover());
-            case BackupAction.CutOver _ -> {}
+            case BackupAction.CutOver(Mover mover, boolean asked) ->
+                movers.set(
+                        movers.indexOf(mover),
+                        new Mover(
+                                mover.user(),
+                                mover.uid(),
+                                mover.token(),
+                                mover.sources(),
+                                mover.createdAt(),
+                                mover.deadline(),
+                                asked,
+                                mover.report()));
         }
     }
 }

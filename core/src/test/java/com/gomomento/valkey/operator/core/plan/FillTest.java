@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupStatus;
+import com.gomomento.valkey.operator.core.backup.Backups;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
@@ -16,9 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /** Restores, and refills of lost slots. */
 class FillTest {
+    private static final Bootstrap OLD = new Bootstrap.FromStore(BackupScene.STORE, "old");
+
     @Test
     void aNewClusterGetsNoSlotsBeforeItsServersAreClosed() {
-        BackupScene world = restoring();
+        BackupScene world = BackupScene.creating(OLD);
         world.usersAreInForce = false;
         assertThat(world.step().actions()).noneMatch(KubernetesAction.MarkFormed.class::isInstance);
         assertThat(world.step().actions()).anyMatch(KubernetesAction.MarkFormed.class::isInstance);
@@ -31,7 +34,7 @@ class FillTest {
 
     @Test
     void aResultCountsOnlyForThePrimariesThatWereWrittenTo() {
-        BackupScene world = running();
+        BackupScene world = BackupScene.copying(OLD);
         world.report(MoverReport.Stage.COMPLETED, "");
         SceneNode first = world.scene.node(0, 0);
         SceneNode second = world.scene.node(1, 0);
@@ -48,7 +51,7 @@ class FillTest {
 
     @Test
     void aRefusalStandsUntilAnInputChanges() {
-        BackupScene world = running();
+        BackupScene world = BackupScene.copying(OLD);
         world.report(MoverReport.Stage.REFUSED, "the data does not fit");
         assertThat(world.steps(10).status().message())
                 .isEqualTo("restoring backup old is not possible: the data does not fit");
@@ -62,7 +65,7 @@ class FillTest {
 
     @Test
     void removingTheBootstrapOpensNothing() {
-        BackupScene world = running();
+        BackupScene world = BackupScene.copying(OLD);
         world.details = DeclarationDetails.NONE;
 
         assertThat(world.steps(3).status().message()).contains("spec.bootstrap was removed");
@@ -98,7 +101,7 @@ class FillTest {
     /** Two operators would otherwise overwrite each other's counts in a hot loop. */
     @Test
     void progressIsWrittenTwiceASecondAtMost() {
-        BackupScene world = running();
+        BackupScene world = BackupScene.copying(OLD);
         ClusterStatus written = world.published.orElseThrow();
         world.scene.now = world.scene.ledger.wordedAt().plusMillis(100);
 
@@ -110,10 +113,8 @@ class FillTest {
     /** Each attempt makes the source fork, and pauses its writes. */
     @Test
     void aCutOverThatKeepsFailingIsTriedLessAndLessOften() {
-        BackupScene world = running();
-        Optional<String> none = Optional.empty();
-        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.Import(
-                new Bootstrap.Source("redis:6379", false, none, none, none, none, none, 60), true)));
+        BackupScene world = BackupScene.copying(OLD);
+        world.details = DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.Import(Backups.REDIS, true)));
         for (int i = 0; i < 3; i++) {
             world.steps(15);
             world.report(MoverReport.Stage.CUTTING_OVER, "");
@@ -125,27 +126,10 @@ class FillTest {
         assertThat(world.fill().attempt().failures()).isEqualTo(3);
     }
 
-    private static BackupScene restoring() {
-        BackupScene world = new BackupScene(Scene.of(2, 0).withFreshNodes());
-        world.details =
-                DeclarationDetails.NONE.withBootstrap(Optional.of(new Bootstrap.FromStore(BackupScene.STORE, "old")));
-        return world;
-    }
-
-    private static BackupScene running() {
-        BackupScene world = restoring();
-        world.step();
-        world.scene = Scene.active(2, 0);
-        world.steps(3);
-        world.report(MoverReport.Stage.COPYING, "");
-        world.step();
-        return world;
-    }
-
     /** Two replicas may be elected one after the other, each with the slots that it knew of. */
     @Test
     void aSecondPrimaryOfAShardGivesItsSlotsBackBeforeTheMoverGoesOn() {
-        BackupScene world = running();
+        BackupScene world = BackupScene.copying(OLD);
         SceneNode owner = world.scene.node(0, 0);
         SceneNode second = world.scene.add(0, 5);
         second.met = true;

@@ -2,122 +2,161 @@ package com.gomomento.valkey.operator.core.reconcile.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import com.gomomento.valkey.operator.core.port.ActionResult;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import java.time.Duration;
+import com.gomomento.valkey.operator.core.standalone.MemoryServer;
+import com.gomomento.valkey.operator.core.standalone.StandaloneFixture;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-class AbdicationTest {
+/** A living primary ends only when its heir has every write (invariant S23). */
+class AbdicationTest extends StandaloneFixture {
+    private static final ActionResult APPLIED = new ActionResult.Applied();
 
+    private final MemoryServer primary = first.leads(1).at(100);
+    private final MemoryServer heir = second.follows(first, 1).at(100);
     private long millis;
-    private final Server primary = new Server(() -> 100);
+
+    @Test
+    void thePrimaryPausesAndThenEndsIfTheReplicaHasAllWrites() {
+        assertThat(handOver(() -> {})).isEqualTo(APPLIED);
+
+        assertThat(primary.commands).containsExactly("pause", "beginShutdown", "shutdownNow");
+        assertThat(heir.commands).isEmpty();
+    }
 
     @Test
     void clientsWriteOnUntilANewReplicaGetsItsFirstWrites() {
-        assertThat(handOverTo(new Server(() -> millis < 900 ? 0 : 100))).isEqualTo(new ActionResult.Applied());
+        heir.at(0);
 
-        assertThat(primary.pausedAt.orElseThrow()).isGreaterThanOrEqualTo(900);
+        assertThat(handOver(() -> {
+                    if (millis < 900) {
+                        assertThat(primary.paused).isFalse();
+                    } else {
+                        heir.at(100);
+                    }
+                }))
+                .isEqualTo(APPLIED);
     }
 
     @Test
     void aReplicaThatCatchesUpOnlyDuringThePauseStillTakesOver() {
-        assertThat(handOverTo(new Server(() -> primary.pausedAt.isEmpty() ? 0 : 100)))
-                .isEqualTo(new ActionResult.Applied());
+        heir.at(0);
+
+        assertThat(handOver(() -> heir.at(primary.paused ? 100 : 0))).isEqualTo(APPLIED);
     }
 
     @Test
     void thePrimaryGoesOnIfTheReplicaStaysBehind() {
-        assertThat(handOverTo(new Server(() -> 0))).isInstanceOf(ActionResult.Unknown.class);
+        heir.at(99);
 
-        assertThat(primary.pausedAt).isEmpty();
-        assertThat(primary.stopping).isFalse();
+        assertThat(handOver(() -> {}))
+                .isEqualTo(new ActionResult.Unknown("the replica did not receive the last writes within 2 s"));
+        assertThat(primary.commands).containsExactly("pause", "resume");
     }
 
-    private ActionResult handOverTo(Server heir) {
-        return new Abdication(primary, heir, () -> Instant.ofEpochMilli(millis)).run(primary.look(), heir.look());
+    @Test
+    void clientsWaitTwoSecondsForAReplicaThatFallsBehind() {
+        primary.beforeLook = () -> primary.at(200);
+
+        assertThat(handOver(() -> {})).isInstanceOf(ActionResult.Unknown.class);
+        assertThat(millis).isBetween(2000L, 2100L);
+        assertThat(primary.paused).isFalse();
     }
 
-    /** Each look takes a millisecond. */
-    private final class Server implements StandalonePort.Session {
-        private final LongSupplier offset;
-        private OptionalLong pausedAt = OptionalLong.empty();
-        private boolean stopping;
+    @Test
+    void clientsDoNotWaitForAReplicaThatHasLostItsLink() {
+        heir.at(99).losesLink();
 
-        Server(LongSupplier offset) {
-            this.offset = offset;
-        }
+        assertThat(handOver(() -> {})).isInstanceOf(ActionResult.Unknown.class);
+        assertThat(millis).isLessThan(100);
+        assertThat(primary.commands).containsExactly("pause", "resume");
+    }
 
-        @Override
-        public StandaloneReport.Answer look() {
+    @Test
+    void thePrimaryGoesOnIfTheReplicaStopsAnswering() {
+        assertThat(handOver(heir::silent)).isInstanceOf(ActionResult.Unknown.class);
+        assertThat(primary.commands).containsExactly("pause", "resume");
+    }
+
+    @Test
+    void aPrimaryThatDoesNotAnswerDuringThePauseIsNotStopped() {
+        primary.beforeLook = primary::silent;
+
+        assertThat(handOver(() -> {})).isInstanceOf(ActionResult.Unknown.class);
+        assertThat(primary.commands).containsExactly("pause", "resume");
+    }
+
+    @Test
+    void aPrimaryThatRefusesThePauseIsNotStopped() {
+        ActionResult refusal = new ActionResult.Rejected("NOPERM");
+        primary.failures.put("pause", refusal);
+
+        assertThat(handOver(() -> {})).isEqualTo(refusal);
+        assertThat(primary.commands).containsExactly("pause");
+    }
+
+    @Test
+    void aPrimaryThatRefusesToShutDownTakesWritesAgain() {
+        ActionResult refusal = new ActionResult.Rejected("NOPERM");
+        primary.failures.put("beginShutdown", refusal);
+
+        assertThat(handOver(() -> {})).isEqualTo(refusal);
+        assertThat(primary.commands).containsExactly("pause", "beginShutdown", "resume");
+    }
+
+    @Test
+    void aShutdownThatArrivesLateStillEndsThePrimary() {
+        primary.failures.put("beginShutdown", new ActionResult.Unknown("no answer"));
+        primary.beforeLook = () -> primary.stopping = ++millis > 5;
+
+        assertThat(handOver(() -> {})).isEqualTo(APPLIED);
+        assertThat(primary.stopping).isTrue();
+        assertThat(primary.stopped).isTrue();
+    }
+
+    @Test
+    void theHandOverFailsIfTheShutdownNeverArrives() {
+        primary.failures.put("beginShutdown", new ActionResult.Unknown("no answer"));
+
+        assertThat(handOver(() -> {}))
+                .isEqualTo(new ActionResult.Unknown("the old primary was told to stop, and has not been seen to"));
+        assertThat(primary.stopped).isFalse();
+    }
+
+    @Test
+    void thePrimaryIsNotCutShortWhileTheReplicaLacksAWriteFromJustBeforeTheShutdown() {
+        primary.beforeLook = () -> primary.at(primary.stopping ? 101 : 100);
+
+        assertThat(handOver(() -> {})).isInstanceOf(ActionResult.Unknown.class);
+        assertThat(primary.commands).containsExactly("pause", "beginShutdown");
+    }
+
+    @Test
+    void afterThePrimaryHasEndedByItselfTheReplicaReadsItsLinkToTheEnd() {
+        primary.beforeLook = () -> primary.stopped = primary.stopping;
+
+        assertThat(handOver(() -> {
+                    if (millis == 50) {
+                        heir.losesLink();
+                    }
+                }))
+                .isEqualTo(APPLIED);
+        assertThat(millis).isGreaterThanOrEqualTo(50);
+    }
+
+    @Test
+    void aReplicaWhoseLinkOutlastsThePrimaryDoesNotTakeOverYet() {
+        primary.beforeLook = () -> primary.stopped = primary.stopping;
+
+        assertThat(handOver(() -> {})).isInstanceOf(ActionResult.Unknown.class);
+    }
+
+    /** Each look at the heir takes a millisecond, in which {@code meanwhile} happens. */
+    private ActionResult handOver(Runnable meanwhile) {
+        heir.beforeLook = () -> {
             millis++;
-            return new StandaloneReport.Answer(
-                    new NodeId("a".repeat(40)),
-                    "9.1.0",
-                    Optional.of(new NodeReport.ReplicaLink(true, false, OptionalLong.empty(), "10.0.0.1")),
-                    new ReplicationOffset(offset.getAsLong()),
-                    "stream",
-                    Set.of(),
-                    "",
-                    stopping,
-                    new NodeReport.MemoryUse(1, 2),
-                    new TreeMap<>(),
-                    NodeReport.Load.NONE);
-        }
-
-        @Override
-        public ActionResult pause(Duration limit) {
-            pausedAt = OptionalLong.of(millis);
-            return new ActionResult.Applied();
-        }
-
-        @Override
-        public void resume() {
-            pausedAt = OptionalLong.empty();
-        }
-
-        @Override
-        public ActionResult beginShutdown() {
-            stopping = true;
-            return new ActionResult.Applied();
-        }
-
-        @Override
-        public boolean awaitEnd() {
-            return stopping;
-        }
-
-        @Override
-        public void shutdownNow() {
-            assertThat(stopping).isTrue();
-        }
-
-        @Override
-        public ActionResult lead(String note) {
-            throw new AssertionError("no role changes");
-        }
-
-        @Override
-        public ActionResult follow(String ip, int port, String note) {
-            throw new AssertionError("no role changes");
-        }
-
-        @Override
-        public ActionResult set(SortedMap<String, String> directives) {
-            throw new AssertionError("no directive changes");
-        }
-
-        @Override
-        public void close() {}
+            meanwhile.run();
+        };
+        return new Abdication(primary, heir, () -> Instant.ofEpochMilli(millis)).run(primary.answer(), heir.answer());
     }
 }

@@ -2,27 +2,12 @@ package com.gomomento.valkey.operator.core.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.Catalog;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.ConfigDetails;
-import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
-import com.gomomento.valkey.operator.core.declare.RolloutLimits;
 import com.gomomento.valkey.operator.core.declare.RolloutOrder;
-import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.model.ServerSpec;
-import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Reason;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,15 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters of two ValkeyConfigs share a base and an image. Each test changes these, and lets the clusters take their turns. */
-class RolloutsTest {
-
-    private final Map<String, Catalog.Config> configs = new TreeMap<>(Map.of(
-            "base", config(Optional.empty(), Map.of("maxclients", "1000")),
-            "blue", config(Optional.of("base"), Map.of()),
-            "green", config(Optional.of("base"), Map.of())));
-    private final Map<String, Rollouts.Cluster> clusters = new TreeMap<>();
-    private Catalog.Image image = new Catalog.Image("valkey:8.1.1", "8.1.1");
+/** Which cluster gets a shared change, and when. */
+class RolloutsTest extends RolloutFixture {
 
     @Test
     void aNewImageHasOneQueueAcrossAllItsConfigs() {
@@ -189,137 +167,90 @@ class RolloutsTest {
         assertThat(status("a").details().config()).isEmpty();
     }
 
-    private void newImage() {
-        image = new Catalog.Image("valkey:9.1.2", "9.1.2");
+    @Test
+    void aClusterThatIsBeingDeletedGivesUpItsPlace() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        newImage();
+        step("a", ClusterState.UPDATING);
+        assertThat(reason("b")).isEqualTo("MaxClusters");
+
+        delete("a");
+
+        assertThat(mayBegin()).containsExactly("b");
+        assertThat(report("blue").clusters()).isEqualTo(1);
     }
 
-    private void limit(String name, String maxClusters, int maxFailed) {
-        configs.computeIfPresent(
-                name,
-                (_, config) -> config.withDetails(ConfigDetails.NONE.withRollout(
-                        new RolloutLimits(Optional.of(maxClusters), Optional.of(maxFailed)))));
+    @Test
+    void aClusterThatCannotBeginSaysWhetherItIsPausedOrInvalid() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        edit("a", "blue", "", true);
+        step("b", ClusterState.INVALID, Reason.Kind.INPUT);
+        newImage();
+
+        assertThat(List.of(reason("a"), reason("b"))).containsOnly("NotNow");
+        assertThat(turn("a").obstacle().orElseThrow().message()).endsWith("while the cluster is paused");
+        assertThat(turn("b").obstacle().orElseThrow().message()).endsWith("while the cluster is Invalid");
     }
 
-    private void add(String name, String config, String order) {
-        clusters.put(name, new Rollouts.Cluster(declaration(name, config, order, false), Optional.empty()));
-        step(name, ClusterState.ACTIVE);
+    @Test
+    void aClusterThatIsStillBeingCreatedGetsAChangeAtOnce() {
+        limit("base", "0", 0);
+        add("a", "blue", "", ClusterState.CREATING);
+        newImage();
+
+        assertThat(planned("a").image()).isEqualTo(image.reference());
+        assertThat(rollouts().turns()).isEmpty();
     }
 
-    private void edit(String name, String config, String order, boolean paused) {
-        clusters.put(
-                name,
-                new Rollouts.Cluster(
-                        declaration(name, config, order, paused), cluster(name).status()));
+    @Test
+    void aClusterThatGetsAFurtherChangeDuringItsUpdateTakesAPlaceInThatRolloutToo() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        add("c", "green", "");
+        newBacklog("green");
+        step("c", ClusterState.UPDATING);
+        newImage();
+
+        assertThat(planned("c").image()).isEqualTo(image.reference());
+        assertThat(mayBegin()).isEmpty();
+        step("c", ClusterState.UPDATING);
+        assertThat(status("c").details().config().orElseThrow().changes())
+                .containsExactly("ValkeyConfig/green", "ValkeyImage/valkey");
+        assertThat(mayBegin()).isEmpty();
+        step("c", ClusterState.ACTIVE);
+        assertThat(mayBegin()).containsExactly("a");
     }
 
-    /** Takes the cluster's turn if it has come, and then notes a plan with this result. */
-    private void step(String name, ClusterState state, Reason.Kind... reasons) {
-        ClusterDeclaration declaration = cluster(name).declaration();
-        if (mayBegin().contains(name) && Restrictions.allow(declaration, catalog())) {
-            AppliedConfig begun = Progress.begin(
-                    status(name).details().config().orElseThrow(), turn(name).awaited());
-            publish(name, status(name).withRollout(Optional.of(begun), Optional.empty()));
-        }
-        ClusterStatus status =
-                new ClusterStatus(state, "", 1, List.of(), 2, List.of(), 2, 2, 16384, Optional.empty(), "");
-        Plan plan = new Plan(
-                List.of(),
-                status,
-                Duration.ZERO,
-                Stream.of(reasons).map(kind -> new Reason(kind, "why")).toList(),
-                List.of(),
-                Ledger.EMPTY);
-        publish(
-                name,
-                status.withRollout(
-                        Progress.next(declaration, held(name), cluster(name).status(), plan), Optional.empty()));
+    @Test
+    void aDirectiveThatServersTakeAtOnceGivesAClusterNoPlaceInARollout() {
+        add("a", "blue", "");
+        configs.put("blue", config(Optional.of("base"), Map.of("hz", "20")));
+        step("a", ClusterState.UPDATING);
+        newImage();
+
+        assertThat(planned("a").image()).isEqualTo("valkey:8.1.1");
+        assertThat(planned("a").directives()).containsEntry("hz", "20");
     }
 
-    private void publish(String name, ClusterStatus status) {
-        clusters.put(name, new Rollouts.Cluster(cluster(name).declaration(), Optional.of(status)));
+    @Test
+    void aCorrectionThatLeavesAFailedClusterInvalidKeepsTheRolloutStopped() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        newImage();
+        step("a", ClusterState.INVALID, Reason.Kind.INPUT);
+        image = new Catalog.Image("valkey:9.1.3", "9.1.3");
+        step("a", ClusterState.INVALID, Reason.Kind.INPUT);
+
+        assertThat(reason("b")).isEqualTo(Turn.STOPPED);
     }
 
-    private List<String> mayBegin() {
-        return rollouts().turns().entrySet().stream()
-                .filter(turn -> turn.getValue().obstacle().isEmpty())
-                .map(turn -> turn.getKey().name())
-                .toList();
-    }
+    @Test
+    void aClusterNoLongerCountsAsFailedWhileACorrectionMakesProgress() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        newImage();
+        step("a", ClusterState.UPDATING, Reason.Kind.CRASHING);
+        image = new Catalog.Image("valkey:9.1.3", "9.1.3");
+        step("a", ClusterState.UPDATING, Reason.Kind.PROGRESS);
 
-    private String reason(String name) {
-        return turn(name).obstacle().orElseThrow().reason();
-    }
-
-    private Turn turn(String name) {
-        return Objects.requireNonNull(rollouts().turns().get(key(name)));
-    }
-
-    private Report report(String config) {
-        return Objects.requireNonNull(rollouts().reports().get(config));
-    }
-
-    private Rollouts rollouts() {
-        return Rollouts.of(clusters.values(), catalog());
-    }
-
-    private ServerSpec planned(String name) {
-        return spec(name).server();
-    }
-
-    private ClusterSpec spec(String name) {
-        return ((Resolution.Resolved)
-                        SpecResolver.resolve(cluster(name).declaration(), held(name), ZoneSpread.BEST_EFFORT))
-                .spec();
-    }
-
-    private Catalog held(String name) {
-        return Hold.catalog(
-                cluster(name).declaration(), catalog(), cluster(name).status());
-    }
-
-    private Catalog catalog() {
-        return Catalog.of(configs, Map.of("valkey", image));
-    }
-
-    private ClusterStatus status(String name) {
-        return cluster(name).status().orElseThrow();
-    }
-
-    private Rollouts.Cluster cluster(String name) {
-        return Objects.requireNonNull(clusters.get(name));
-    }
-
-    private static ClusterKey key(String name) {
-        return new ClusterKey("shop", name);
-    }
-
-    private static ClusterDeclaration declaration(String name, String config, String order, boolean paused) {
-        return new ClusterDeclaration(
-                        key(name),
-                        "uid-" + name,
-                        1,
-                        false,
-                        Optional.of(Instant.EPOCH),
-                        config,
-                        2,
-                        0,
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        new TreeMap<>(),
-                        List.of(),
-                        new TreeMap<>(),
-                        paused)
-                .withRequests(order.isEmpty() ? Map.of() : Map.of(RolloutOrder.LABEL, order));
-    }
-
-    private static Catalog.Config config(Optional<String> base, Map<String, String> directives) {
-        return new Catalog.Config(
-                base,
-                Optional.of("valkey").filter(_ -> base.isEmpty()),
-                Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(directives));
+        assertThat(report("blue").updating()).containsExactly(key("a"));
+        assertThat(reason("b")).isEqualTo("MaxClusters");
     }
 }

@@ -195,7 +195,8 @@ class OneShardTest extends StandaloneFixture {
     }
 
     private NodeReport.Reachable report(MemoryServer server) {
-        return (NodeReport.Reachable) Objects.requireNonNull(OneShard.of(lineage()).get(server.name()));
+        return (NodeReport.Reachable)
+                Objects.requireNonNull(OneShard.of(lineage()).get(server.name()));
     }
 
     private MemberBelief belief(MemoryServer observer, MemoryServer subject) {

@@ -124,7 +124,9 @@ abstract class ShardFixture extends StandaloneFixture {
 
         @Override
         public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
-            return actions.stream().map(action -> put((ClientAction.Write) action)).toList();
+            return actions.stream()
+                    .map(action -> put((ClientAction.Write) action))
+                    .toList();
         }
 
         private ActionResult put(ClientAction.Write write) {

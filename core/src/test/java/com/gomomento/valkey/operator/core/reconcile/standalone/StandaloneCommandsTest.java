@@ -123,7 +123,9 @@ class StandaloneCommandsTest extends ShardFixture {
 
     @Test
     void anActionForAServerWithoutAnAddressIsRefusedAndTheNextOneRuns() {
-        assertThat(step().execute(new TreeMap<>(Map.of(first.name(), target(first))), List.of(setHz(second), setHz(first))))
+        assertThat(step().execute(
+                                new TreeMap<>(Map.of(first.name(), target(first))),
+                                List.of(setHz(second), setHz(first))))
                 .containsExactly(new ActionResult.Rejected("no address of " + second.name() + " is known"), APPLIED);
     }
 

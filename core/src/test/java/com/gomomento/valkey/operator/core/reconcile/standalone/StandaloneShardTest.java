@@ -3,18 +3,21 @@ package com.gomomento.valkey.operator.core.reconcile.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.verifyNoInteractions;
-import static org.mockito.Mockito.when;
 
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.UsersPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.scene.Scene;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What the rest of a step learns about standalone servers, and which means of the adapter it gets. */
 class StandaloneShardTest extends ShardFixture {
+    private final Map<ClusterKey, List<ValkeyPort.Target>> held = new HashMap<>();
 
     @Test
     void aServerThatIsAskedAloneIsJudgedWithWhatTheOthersHaveSaid() {
@@ -65,12 +69,28 @@ class StandaloneShardTest extends ShardFixture {
     }
 
     @Test
-    void usersAndTlsWorkAsForAnyCluster() {
-        valkey.users = Optional.of(mock(UsersPort.class));
-        valkey.tls = Optional.of(mock(TlsPort.class));
+    void thePlannerSeesEachServerAtTheAddressAtWhichItWasAsked() {
+        healthy(1);
 
-        assertThat(step().users()).isEqualTo(valkey.users);
-        assertThat(step().tls()).isEqualTo(valkey.tls);
+        assertThat(step().observe(List.of(target(second))).get(second.name()))
+                .isInstanceOfSatisfying(
+                        NodeReport.Reachable.class,
+                        report -> assertThat(report.self().ip()).contains(second.node.ip));
+    }
+
+    @Test
+    void callsAboutUsersAndTlsReachTheAdapterAsForAnyCluster() {
+        UsersPort users = mock(UsersPort.class);
+        TlsPort tls = mock(TlsPort.class);
+        valkey.users = Optional.of(users);
+        valkey.tls = Optional.of(tls);
+        List<ValkeyPort.Target> targets = List.of(target(first));
+
+        step().users().orElseThrow().load(targets);
+        step().tls().orElseThrow().handshake(targets);
+
+        verify(users).load(targets);
+        verify(tls).handshake(targets);
     }
 
     @Test
@@ -82,35 +102,49 @@ class StandaloneShardTest extends ShardFixture {
 
     @Test
     void noConnectionIsHeldToAStandaloneServer() {
-        FailoverPort adapter = mock(FailoverPort.class);
-        Function<NodeName, FailoverPort.HangUp> hungUp = _ -> Optional::empty;
+        failovers().hold(Scene.KEY, List.of(target(first)), _ -> Optional::empty);
 
-        failovers(adapter).hold(Scene.KEY, List.of(target(first)), hungUp);
-
-        verify(adapter).hold(Scene.KEY, List.of(), hungUp);
+        assertThat(held).isEqualTo(Map.of(Scene.KEY, List.of()));
     }
 
     @Test
     void theAdapterTriesThePortsOfServers() {
-        FailoverPort adapter = mock(FailoverPort.class);
-        SortedMap<NodeName, Listening> silent = new TreeMap<>(Map.of(first.name(), Listening.SILENT));
-        when(adapter.listening(List.of(target(first)))).thenReturn(silent);
-
-        assertThat(failovers(adapter).listening(List.of(target(first)))).isEqualTo(silent);
+        assertThat(failovers().listening(List.of(target(first)))).isEqualTo(Map.of(first.name(), Listening.SILENT));
     }
 
     @Test
     void noStandaloneServerIsAskedForAVoteOrForItsClusterBus() {
-        FailoverPort adapter = mock(FailoverPort.class);
-
-        assertThat(failovers(adapter).elect(target(second), takeover(second, first)))
+        assertThat(failovers().elect(target(second), takeover(second, first)))
                 .isInstanceOf(ActionResult.Rejected.class);
-        assertThat(failovers(adapter).callers(List.of(target(second)))).isEmpty();
-        verifyNoInteractions(adapter);
+        assertThat(failovers().callers(List.of(target(second)))).isEmpty();
     }
 
-    private FailoverPort failovers(FailoverPort adapter) {
-        valkey.failovers = Optional.of(adapter);
+    private FailoverPort failovers() {
+        valkey.failovers = Optional.of(new SilentPorts());
         return step().failovers().orElseThrow();
+    }
+
+    private final class SilentPorts implements FailoverPort {
+        @Override
+        public void hold(ClusterKey cluster, List<ValkeyPort.Target> targets, Function<NodeName, HangUp> hungUp) {
+            held.put(cluster, targets);
+        }
+
+        @Override
+        public SortedMap<NodeName, Listening> listening(List<ValkeyPort.Target> targets) {
+            SortedMap<NodeName, Listening> ports = new TreeMap<>();
+            targets.forEach(target -> ports.put(target.name(), Listening.SILENT));
+            return ports;
+        }
+
+        @Override
+        public SortedMap<NodeName, Set<NodeId>> callers(List<ValkeyPort.Target> targets) {
+            throw new AssertionError("standalone servers know no CLUSTER commands");
+        }
+
+        @Override
+        public ActionResult elect(ValkeyPort.Target replica, ValkeyAction.Failover takeover) {
+            throw new AssertionError("standalone servers know no CLUSTER commands");
+        }
     }
 }

@@ -62,10 +62,15 @@ final class Abdication {
                 return new ActionResult.Applied();
             }
             if (now.stopping()) {
-                break;
+                // The primary also ends when only another replica has caught up.
+                return ended(primary.awaitEnd() && hasReadAll() && catchesUp(now));
             }
         }
-        return primary.awaitEnd() && hasReadAll()
+        return ended(primary.awaitEnd() && hasReadAll());
+    }
+
+    private static ActionResult ended(boolean isProven) {
+        return isProven
                 ? new ActionResult.Applied()
                 : new ActionResult.Unknown("the old primary was told to stop, and has not been seen to");
     }

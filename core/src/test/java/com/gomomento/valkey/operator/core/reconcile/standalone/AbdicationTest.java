@@ -132,6 +132,19 @@ class AbdicationTest extends StandaloneFixture {
     }
 
     @Test
+    void aReplicaThatIsKnownToLackAWriteDoesNotTakeOver() {
+        primary.beforeLook = () -> primary.at(primary.stopping ? 101 : 100);
+
+        assertThat(handOver(() -> {
+                    if (primary.stopping) {
+                        heir.losesLink();
+                        primary.stopped = true;
+                    }
+                }))
+                .isInstanceOf(ActionResult.Unknown.class);
+    }
+
+    @Test
     void afterThePrimaryHasEndedByItselfTheReplicaReadsItsLinkToTheEnd() {
         primary.beforeLook = () -> primary.stopped = primary.stopping;
 

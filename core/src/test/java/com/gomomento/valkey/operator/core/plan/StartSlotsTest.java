@@ -157,7 +157,9 @@ class StartSlotsTest {
         world.skip(third);
         world.reread(behind, files -> files.stoodAt(Role.REPLICA, 9, third.slots.plus(SlotSet.of(0))));
 
-        assertThat(start().position().slots()).isEqualTo(primary.slots);
+        assertThat(starts(world.step()))
+                .extracting(start -> start.position().slots())
+                .containsExactly(primary.slots, second.slots, third.slots);
     }
 
     @Test

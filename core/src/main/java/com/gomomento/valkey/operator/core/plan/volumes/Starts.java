@@ -32,18 +32,23 @@ import java.util.stream.Stream;
  * keys each.
  *
  * <ol>
- *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers.
+ *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the last primary of a shard keeps it against a replica.
  *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move.
  * </ol>
  */
 final class Starts {
 
-    /** A shard's say on slots. */
-    private record Owner(ShardId shard, Position position, boolean runs, List<OpenSlot> open) {
+    /**
+     * A shard's say on slots.
+     *
+     * @param lastPrimary true if the position is from the files of the shard's last primary
+     */
+    private record Owner(ShardId shard, Position position, boolean runs, boolean lastPrimary, List<OpenSlot> open) {
 
         boolean outranks(Candidate candidate) {
             // A replica may know its primary's new epoch, and not yet that slots have left it.
             return runs
+                    || (lastPrimary && !candidate.led())
                     || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !candidate.led()));
         }
     }
@@ -70,6 +75,11 @@ final class Starts {
                             outage.shard(),
                             position,
                             begun.isPresent(),
+                            outage.best()
+                                    .filter(Candidate::isOfPrimary)
+                                    .flatMap(Candidate::nodes)
+                                    .map(Reading.Nodes::position)
+                                    .equals(Optional.of(position)),
                             begun.map(Start::openSlots)
                                     .or(() -> outage.best().map(Candidate::openSlots))
                                     .orElse(List.of()))));
@@ -99,12 +109,17 @@ final class Starts {
                         shard.id(),
                         VolumeNotesRule.position(member, true),
                         member.follows().isEmpty() || !standalone,
+                        false,
                         member.self().orElseThrow().openSlots())));
         shard.members().stream()
                 .filter(situation.missing()::reachedByPeers)
                 .flatMap(member -> member.nodeId().stream())
                 .forEach(id -> owners.add(new Owner(
-                        shard.id(), new Position(id, Role.PRIMARY, 0, situation.believedSlots(id)), true, List.of())));
+                        shard.id(),
+                        new Position(id, Role.PRIMARY, 0, situation.believedSlots(id)),
+                        true,
+                        false,
+                        List.of())));
         shard.lead().ifPresent(lead -> leads.put(shard.id(), lead.liveId()));
     }
 

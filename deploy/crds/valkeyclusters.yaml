@@ -893,7 +893,7 @@ spec:
                               type: boolean
                               description: >-
                                 Puts the bucket's name into the path of each URL, not into its host name. Most self-hosted services
-                                need it. Default: false.
+                                need it. If it is not set, it is true with an endpoint, and false without one.
                             credentialsSecretRef:
                               type: object
                               description: >-

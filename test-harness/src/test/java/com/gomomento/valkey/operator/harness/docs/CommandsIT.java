@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.docs;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.harness.logs.GuestOperator;
@@ -37,27 +38,32 @@ class CommandsIT {
 
     private static final Duration FORMED = Duration.ofMinutes(2);
 
+    private static final String OWN_INSTANCE = "starts an instance of its own; the group week plays a day of it";
+    private static final String WRITES =
+            "writes into the checkout; ./dev test quick runs the same tests without writing";
+
     /** Commands that are not run here, and why that proves them all the same. */
-    private static final Map<String, String> NOT_HERE = Map.of(
-            "./dev up",
-            "the start of this instance takes the same steps, and ./dev test local runs it",
-            "./dev down",
-            "this instance ends with it, and ./dev test local runs it",
-            "./dev test",
-            "./dev test all runs it before this test",
-            "./dev test all",
-            "it runs this test",
-            "./dev maven -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
-                    + " -Dtest.jvm.args=-Dtranscripts.write=true",
-            "writes into the checkout; ./dev test quick runs the same tests without writing",
-            "./dev sim --seeds 2000 --from 1",
-            "./dev test all runs as many",
-            "./dev sim --small-scope",
-            "./dev test all explores most of these states",
-            "./dev sim --probe",
-            "./dev test all runs a part of these journeys",
-            "git diff",
-            "shows what the line before it wrote");
+    private static final Map<String, String> NOT_HERE = Map.ofEntries(
+            entry("./dev up", "the start of this instance takes the same steps, and ./dev test local runs it"),
+            entry("./dev down", "this instance ends with it, and ./dev test local runs it"),
+            entry("./dev test", "./dev test all runs it before this test"),
+            entry("./dev test all", "it runs this test"),
+            entry("./dev test soak", OWN_INSTANCE),
+            entry("./dev test soak --minutes 60", OWN_INSTANCE),
+            entry("./dev test soak --seed 6681 --days 2", OWN_INSTANCE),
+            entry("./dev test soak --list", OWN_INSTANCE),
+            entry(
+                    "./dev maven -q -pl core test -Dtest='PlanTranscript*,ApiTest,DecisionTableTest'"
+                            + " -Dtest.jvm.args=-Dtranscripts.write=true",
+                    WRITES),
+            entry(
+                    "./dev maven -q -pl test-harness -am test -Dtest=WeekTest -Dsurefire.failIfNoSpecifiedTests=false"
+                            + " -Dtest.jvm.args=-Dtranscripts.write=true",
+                    WRITES),
+            entry("./dev sim --seeds 2000 --from 1", "./dev test all runs as many"),
+            entry("./dev sim --small-scope", "./dev test all explores most of these states"),
+            entry("./dev sim --probe", "./dev test all runs a part of these journeys"),
+            entry("git diff", "shows what the line before it wrote"));
 
     /** The test machine has neither Docker nor kind. This instance has the operator's image already. */
     private static final Pattern NEEDS_DOCKER = Pattern.compile("(docker (build|push)|kind load docker-image) .*");

@@ -80,6 +80,9 @@
     <profile>
       <!-- Changes the compiled code in small ways and looks whether a test fails: ./dev test mutation. -->
       <id>mutation</id>
+      <properties>
+        <mutation.classes>com.gomomento.valkey.operator.core.*</mutation.classes>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -94,9 +97,7 @@
               </dependency>
             </dependencies>
             <configuration>
-              <targetClasses>
-                <param>com.gomomento.valkey.operator.core.*</param>
-              </targetClasses>
+              <targetClasses>${mutation.classes}</targetClasses>
               <targetTests>
                 <param>com.gomomento.valkey.operator.core.*Test</param>
               </targetTests>

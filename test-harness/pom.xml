@@ -108,53 +108,19 @@
                     <exclude>**/conformance/*IT.java</exclude>
                   </excludes>
                   <excludedGroups>main,disturbs-operator</excludedGroups>
+                  <systemPropertyVariables>
+                    <junit.jupiter.testclass.order.default>com.gomomento.valkey.operator.harness.LongestFirst</junit.jupiter.testclass.order.default>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
               <execution>
-                <!-- The part of "scenarios" that CI has time for: most of the features that "main" and "tour" leave out. -->
-                <id>features</id>
-                <configuration>
-                  <includes>
-                    <include>**/AdoptionIT.java</include>
-                    <include>**/AutoscalingIT.java</include>
-                    <include>**/BootstrapIT.java</include>
-                    <include>**/CutOffOperatorIT.java</include>
-                    <include>**/ExternalIT.java</include>
-                    <include>**/LogContractIT.java</include>
-                    <include>**/MovingDataIT.java</include>
-                    <include>**/PromisesIT.java</include>
-                    <include>**/RecoveryFirstIT.java</include>
-                    <include>**/RolloutIT.java</include>
-                    <include>**/SecretsIT.java</include>
-                    <include>**/StandaloneIT.java</include>
-                    <include>**/UnsuitedStorageIT.java</include>
-                    <include>**/VolumesIT.java</include>
-                    <include>**/WholeLoadIT.java</include>
-                  </includes>
-                  <excludedGroups>main,disturbs-operator</excludedGroups>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- The part of "disturbances" that CI has time for: clusters of earlier releases keep their pods and keys, and a new operator finds the stored spec. -->
-                <id>upgrades</id>
-                <configuration>
-                  <includes>
-                    <include>**/FormatOneIT.java</include>
-                    <include>**/FormatThreeIT.java</include>
-                    <include>**/SpecInForceIT.java</include>
-                    <include>**/OperatorUpgradeIT.java</include>
-                  </includes>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- The first day of a production week, on which the power fails under clusters with most features. -->
+                <!-- The first day of the production week that VALKEY_OPERATOR_SOAK_SEED names, or of a fresh one. -->
                 <id>week</id>
                 <configuration>
                   <includes>
                     <include>**/Soak.java</include>
                   </includes>
                   <environmentVariables>
-                    <VALKEY_OPERATOR_SOAK_SEED>6681</VALKEY_OPERATOR_SOAK_SEED>
                     <VALKEY_OPERATOR_SOAK_DAYS>1</VALKEY_OPERATOR_SOAK_DAYS>
                   </environmentVariables>
                   <rerunFailingTestsCount>0</rerunFailingTestsCount>

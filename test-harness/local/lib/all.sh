@@ -51,3 +51,5 @@ shopt -s inherit_errexit
 . "$ROOT/test-harness/local/lib/integration.sh"
 # shellcheck source=test-harness/local/lib/tests.sh
 . "$ROOT/test-harness/local/lib/tests.sh"
+# shellcheck source=test-harness/local/lib/turns.sh
+. "$ROOT/test-harness/local/lib/turns.sh"

@@ -8,8 +8,6 @@
 #   scenarios     the other scenarios that can run beside each other
 #   disturbances  scenarios that harm the operator, one at a time
 #   outages       scenarios that harm Kubernetes, one at a time
-#   features      the part of scenarios that CI runs
-#   upgrades      the part of disturbances that CI runs
 #   week          the first day of one production week
 #
 # Each group gets a fresh instance that belongs to the tests alone, and is ended afterwards, whatever the result.
@@ -80,7 +78,8 @@ MAVEN_BUILT=(env "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$ROOT/de
 
 # maven_tests EXECUTION REPORTS ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml.
 maven_tests() {
-    MAVEN_TESTS=("${MAVEN_BUILT[@]}" -o -P it -pl test-harness "-Dit.execution=$2" "${@:3}"
+    leave_out_other_shares failsafe
+    MAVEN_TESTS=("${MAVEN_BUILT[@]}" -o -P it -pl test-harness "-Dit.execution=$2" "${LEFT_OUT[@]}" "${@:3}"
         "failsafe:integration-test@$1" "failsafe:verify@$1")
 }
 

@@ -7,11 +7,9 @@ OLDER_TOURS=("group tour 1.30" "group tour 1.33")
 LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
 SHORT_GROUPS=("group week" "group parts" "${OLDER_TOURS[@]}")
 REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}")
-# CI has 45 minutes on two cores, and the long groups alone would take more.
-CI_GROUPS=("group features" "group upgrades" "group week" "group parts" "${OLDER_TOURS[0]}")
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
-# "soak" its options.
+# "mutation" those of packages; after "soak" and "ci" their options.
 command_test() {
     local tier start passed
     if [ "${1:-}" = --kubernetes ]; then
@@ -21,9 +19,13 @@ command_test() {
         shift 2
     fi
     tier=${1:-main}
-    [ $# -lt 2 ] || [ "$1" = it ] || [ "$1" = soak ] || die "test: '$2' after '$1': only 'it' takes names of tests"
+    [ $# -lt 2 ] || [[ "$1" =~ ^(it|soak|ci|mutation)$ ]] || die "test: '$2' after '$1': only 'it' takes names of tests"
     shift || true
     [[ " ${TIERS[*]} " == *" $tier "* ]] || die "test: no tier '$tier'; there are ${TIERS[*]}"
+    if [ "$tier" = ci ]; then
+        choose_turn "$@"
+        set --
+    fi
     case $tier$# in
         ci0 | rest0 | all0 | it0 | local0)
             has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
@@ -36,11 +38,11 @@ command_test() {
     start=$(now_ms)
     case $tier$# in
         main0) run_main ;;
-        ci0) when_compiled run_rest regressions "${CI_GROUPS[@]}" ;;
-        rest0) when_compiled run_rest sample "${REST_PARTS[@]}" ;;
+        ci0) when_compiled run_turn ;;
+        rest0) when_compiled run_rest ;;
         all0)
             run_main
-            when_compiled run_rest sample "${REST_PARTS[@]}"
+            when_compiled run_rest
             ;;
         it0) when_compiled run_all_groups ;;
         sim0 | api0)
@@ -54,6 +56,7 @@ command_test() {
     passed=$(grep -c ' passed ' "$RESULTS") || true
     set -- "$(wc -l <"$RESULTS")"
     rm "$RESULTS"
+    [ "$tier" != ci ] || say_turn
     printf 'in all: %s s\n%d passed, %d failed\n' "$(seconds_since "$start")" "$passed" $(($1 - passed))
     [ "$passed" = "$1" ]
 }
@@ -83,18 +86,21 @@ run_main_scenarios() {
     await_lanes
 }
 
-# run_rest EXTENT "PART ARGUMENT..."...: with so much of test_sim, and these parts that need a Kubernetes. The simulator only computes,
-# so it takes the time that the others leave.
+# run_rest: the simulator only computes, so it takes the time that the others leave.
 run_rest() {
-    start_lane sim at_low_priority run_part sim "$1"
-    start_lane_with "" others run_rest_on_real_parts "${@:2}"
+    start_lane sim at_low_priority run_part sim sample
+    start_lane_with "" others run_rest_on_real_parts "api,image" "${REST_PARTS[@]}"
     await_lanes
 }
 
+# run_rest_on_real_parts PART,PART... "PART ARGUMENT..."...: the first parts need no Kubernetes, and the others do.
 run_rest_on_real_parts() {
+    local first
+    IFS=, read -ra first <<<"$1"
+    shift
     # The servers' tests give a server a second to answer, which several Kubernetes on two cores don't leave it.
     start_lane servers run_part servers
-    start_lane image at_low_priority run_parts api image
+    start_lane image at_low_priority run_parts "${first[@]}"
     await_lanes
     run_side_by_side "$@"
 }
@@ -161,6 +167,7 @@ command_test_part() {
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;
+        worlds) test_fresh_worlds ;;
         api) "$ROOT/test-harness/api/check.sh" ;;
         image)
             test_image
@@ -176,7 +183,7 @@ command_test_part() {
         it) test_named "$@" ;;
         local) test_local ;;
         release) test_release ;;
-        mutation) test_mutation ;;
+        mutation) test_mutation "$@" ;;
         soak) test_soak "$@" ;;
     esac
 }
@@ -196,16 +203,21 @@ test_shell() {
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
 }
 
-# test_sim all|sample|regressions
+# test_sim all|sample
 test_sim() {
-    local tag=long
-    [ "$1" != regressions ] || tag=regression
-    "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=$tag "-Dsim.extent=$1" surefire:test
+    leave_out_other_shares surefire
+    "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=long "-Dsim.extent=$1" "${LEFT_OUT[@]}" surefire:test
 }
 
-# test_mutation: the report is core/target/pit-reports/index.html.
+# test_mutation [PACKAGE...]: packages of core, such as plan.volumes. The report is core/target/pit-reports/index.html.
 test_mutation() {
-    maven -P mutation -pl core test-compile org.pitest:pitest-maven:mutationCoverage
+    local package classes=""
+    for package in "$@"; do
+        [ -d "$ROOT/core/src/main/java/com/gomomento/valkey/operator/core/${package//.//}" ] ||
+            die "test mutation: core has no package '$package'; name it as in 'plan.volumes'"
+        classes+=,com.gomomento.valkey.operator.core.${package//\//.}.*
+    done
+    maven -P mutation -pl core ${classes:+"-Dmutation.classes=${classes#,}"} test-compile org.pitest:pitest-maven:mutationCoverage
     say "mutation: the report is $ROOT/core/target/pit-reports/index.html"
 }
 

@@ -46,8 +46,15 @@ test_versions() {
     check "so is a missing one" says_a_sentence up --kubernetes
 }
 
+shares_without() {
+    local share
+    for share in $(seq "$SHARES"); do tests_of_other_shares "$share"; done | grep -cxF "**/$1"
+}
+
 test_integration_tests() {
     check "a test that does not exist is told at once" says_a_sentence test-part it RolIT
+    check "so is a share that does not exist" says_a_sentence test ci --share 5
+    check "a test is left out by the three shares that are not its own" [ "$(shares_without RollIT)" = 3 ]
     check "tests end no instance but their own" [ "$(instance_of_tests)" != $NOBODY ]
 }
 

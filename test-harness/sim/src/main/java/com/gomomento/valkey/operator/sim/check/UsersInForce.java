@@ -50,6 +50,9 @@ public final class UsersInForce extends Invariant {
                         && !(acl.logins().equals(wanted) && acl.list().changeable())) {
                     return Optional.of(process + " lets in " + acl.logins() + " in place of " + wanted);
                 }
+                if (truth.podStays(process) && acl.hasEditByHand()) {
+                    return Optional.of(process + " has a user whose rights were changed by hand");
+                }
             }
         }
         return Optional.empty();

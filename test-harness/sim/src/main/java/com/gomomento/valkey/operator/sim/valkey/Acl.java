@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,7 @@ public final class Acl {
     private Optional<SecretText> replication = Optional.empty();
     private String file = "";
     private boolean reloaded;
+    private final List<Account> byHand = new ArrayList<>();
 
     /** True if the server reads a copy of the file, which no kubelet renews. */
     private boolean copied;
@@ -107,6 +109,17 @@ public final class Acl {
         connected.keySet().retainAll(accounts.keySet());
         replication = changes.replication().or(() -> replication);
         return true;
+    }
+
+    /** Somebody other than an operator runs {@code ACL SETUSER}. */
+    public void setByHand(Account account) {
+        set(account);
+        byHand.add(account);
+    }
+
+    /** True if a user is still as somebody has set it by hand. */
+    public boolean hasEditByHand() {
+        return byHand.stream().anyMatch(account -> accounts.containsValue(account));
     }
 
     /** {@code ACL SETUSER}. */

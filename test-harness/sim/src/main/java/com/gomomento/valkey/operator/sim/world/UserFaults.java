@@ -69,7 +69,7 @@ final class UserFaults {
                 "user intruder on nopass +@all", "user default on nopass +@all", "user _operator on +acl|load"));
         if (dice.chance(700)) {
             world.trace().tell("fault", "somebody sets on " + victim + ": " + line);
-            victim.server().acl().set(Account.parse(line).orElseThrow());
+            victim.server().acl().setByHand(Account.parse(line).orElseThrow());
             return;
         }
         for (Stored secret : world.truth().owned(Kind.SECRET, victim.clusterUid())) {

@@ -51,6 +51,26 @@ class VolumeStartIT {
 
     @ParameterizedTest
     @EnumSource
+    void onlyTheOperatorLogsInToAPartOfARestore(Release release, @TempDir Path scratch) throws IOException {
+        try (Volumes volumes = new Volumes(scratch, release, ClusterMode.STANDALONE)) {
+            ValkeyServer killed = volumes.startPrimary(1, SlotSet.ALL);
+            ok(killed, "EVAL", "redis.call('SET', 'a', 1) return redis.call('SET', 'b', 1)", "0");
+            Volumes.kill(killed);
+
+            ValkeyServer next = volumes.restartClosed(killed);
+
+            try (var operator = next.connectAsOperator();
+                    var client = next.connect()) {
+                await("both keys", () -> operator.call("INFO", "keyspace").contains("keys=2"));
+                assertThat(client.call("GET", "a")).contains("NOAUTH");
+                assertThat(client.call("AUTH", ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD))
+                        .contains("WRONGPASS");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aReplicasVolumeStartsAsAPrimaryAndDropsOnlyForeignKeys(Release release, @TempDir Path scratch)
             throws IOException {
         boolean databases = release == Release.V9_1;

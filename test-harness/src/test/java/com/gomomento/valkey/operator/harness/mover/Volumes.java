@@ -123,15 +123,34 @@ final class Volumes implements AutoCloseable {
     /** Prepares the volume of a killed server, and starts another on it, which ends at a command that fails. */
     ValkeyServer restart(ValkeyServer killed, Position position, List<OpenSlot> open, SlotSet foreign)
             throws IOException {
+        prepare(killed, position, open, foreign, false);
+        return startOn(folder(killed));
+    }
+
+    /** Does so as during a restore. The tests' own user can't log in to that server. */
+    ValkeyServer restartClosed(ValkeyServer killed) throws IOException {
+        prepare(killed, newPrimary(2, SlotSet.ALL), List.of(), SlotSet.EMPTY, true);
+        return servers.with("dir " + folder(killed)).start(release);
+    }
+
+    private void prepare(ValkeyServer killed, Position position, List<OpenSlot> open, SlotSet foreign, boolean closed)
+            throws IOException {
         Reading reading = read(killed);
         Start start = new Start(
-                "volume", reading.stamp(), reading.writtenAt(), reading.tornBytes(), position, 100, open, foreign);
+                "volume",
+                reading.stamp(),
+                reading.writtenAt(),
+                reading.tornBytes(),
+                position,
+                100,
+                open,
+                foreign,
+                closed);
         Path file = Files.writeString(scratch.resolve("start"), start.text());
         Path forLoad = scratch.resolve("load.acl");
         run("prepare", killed, file.toString(), mode.name(), users.toString(), forLoad.toString());
         servers.with("aclfile " + forLoad);
         with(LoadDirectives.arguments(false));
-        return startOn(folder(killed));
     }
 
     /** Does so with a new node id, and without open or foreign slots. */

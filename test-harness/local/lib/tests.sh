@@ -215,7 +215,7 @@ test_mutation() {
     for package in "$@"; do
         [ -d "$ROOT/core/src/main/java/com/gomomento/valkey/operator/core/${package//.//}" ] ||
             die "test mutation: core has no package '$package'; name it as in 'plan.volumes'"
-        classes+=,com.gomomento.valkey.operator.core.${package//\//.}.*
+        classes+=",com.gomomento.valkey.operator.core.${package//\//.}.*"
     done
     maven -P mutation -pl core ${classes:+"-Dmutation.classes=${classes#,}"} test-compile org.pitest:pitest-maven:mutationCoverage
     say "mutation: the report is $ROOT/core/target/pit-reports/index.html"

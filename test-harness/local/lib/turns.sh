@@ -36,15 +36,15 @@ say_turn() {
 }
 
 run_turn() {
-    local first=api last=()
+    local plain=api last=()
     case $VALKEY_OPERATOR_TEST_SHARE in
-        1) first=api,image ;;
+        1) plain="api,image" ;;
         2) last=(local) ;;
         3) last=("group parts") ;;
         4) last=("${OLDER_TOURS[@]}") ;;
     esac
     start_lane sim at_low_priority run_parts "sim sample" worlds
-    start_lane_with "" others run_rest_on_real_parts $first "${LONG_GROUPS[@]}" "group week" "${last[@]}"
+    start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "group week" "${last[@]}"
     await_lanes
 }
 

@@ -1,14 +1,11 @@
 package com.gomomento.valkey.operator.harness.scenario;
 
-import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
-import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,17 +31,19 @@ public final class History implements AutoCloseable {
     private final List<ClusterView> statuses = new ArrayList<>();
     private final List<Consumer<ClusterView>> clusterListeners = new ArrayList<>();
     private final List<Consumer<Pod>> podListeners = new ArrayList<>();
-    private final List<Watch> watches;
+    private final List<LastingWatch<?>> watches;
 
     private History(KubernetesClient client, String namespace) {
         this.watches = List.of(
-                client.genericKubernetesResources(Manifests.context(ValkeyKind.CLUSTER))
-                        .inNamespace(namespace)
-                        .watch(new Recorder<GenericKubernetesResource>(this::cluster)),
-                client.genericKubernetesResources(Manifests.context(ValkeyKind.NODE))
-                        .inNamespace(namespace)
-                        .watch(new Recorder<GenericKubernetesResource>(this::node)),
-                client.pods().inNamespace(namespace).watch(new Recorder<Pod>(this::pod)));
+                LastingWatch.of(
+                        client.genericKubernetesResources(Manifests.context(ValkeyKind.CLUSTER))
+                                .inNamespace(namespace),
+                        this::cluster),
+                LastingWatch.of(
+                        client.genericKubernetesResources(Manifests.context(ValkeyKind.NODE))
+                                .inNamespace(namespace),
+                        this::node),
+                LastingWatch.of(client.pods().inNamespace(namespace), this::pod));
     }
 
     static History of(KubernetesClient client, String namespace) {
@@ -101,7 +100,7 @@ public final class History implements AutoCloseable {
 
     @Override
     public void close() {
-        watches.forEach(Watch::close);
+        watches.forEach(LastingWatch::close);
     }
 
     private synchronized void cluster(Watcher.Action action, GenericKubernetesResource object) {
@@ -174,21 +173,5 @@ public final class History implements AutoCloseable {
                     + state.getTerminated().getExitCode();
         }
         return state.getWaiting() != null ? ", waiting: " + state.getWaiting().getReason() : "";
-    }
-
-    private record Recorder<T>(Sink<T> sink) implements Watcher<T> {
-        private interface Sink<T> {
-            void take(Action action, T object);
-        }
-
-        @Override
-        public void eventReceived(Action action, T object) {
-            sink.take(action, object);
-        }
-
-        @Override
-        public void onClose(WatcherException cause) {
-            // The client has given up; what is missing in the history is missed by nobody but its reader.
-        }
     }
 }

@@ -154,10 +154,19 @@ public final class SyncedWrites {
             if (debt.disk.filter(kept::contains).isEmpty()) {
                 if (debt.disk.filter(given::contains).isPresent()) {
                     debt.atRisk = Math.max(debt.atRisk, debt.version);
+                } else if (given.isEmpty() && isDeleted(debt)) {
+                    debt.atRisk = 0;
                 }
                 debt.cancel();
             }
         }
+    }
+
+    /** True if the user has deleted the cluster that had the key. A new cluster of its name has lost nothing. */
+    private boolean isDeleted(Debt debt) {
+        return debt.owner()
+                .filter(owner -> truth.cluster(owner.clusterUid()).isEmpty())
+                .isPresent();
     }
 
     private static boolean concerns(Debt debt, Roster.Instance successor) {
@@ -189,8 +198,9 @@ public final class SyncedWrites {
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()))
                 .max(Comparator.comparingLong(primary -> primary.server().configEpoch()));
         newest.filter(primary -> takesOver(debt, primary)).ifPresent(primary -> {
-            if (debt.owners.contains(primary)
-                    && givenUp.contains(debt.owners.getLast().podUid())) {
+            boolean isBack = debt.owners.contains(primary)
+                    && givenUp.contains(debt.owners.getLast().podUid());
+            if (isBack || wasPromotedByHand(primary, debt)) {
                 succeed(debt, primary);
             } else {
                 debt.owners.add(primary);
@@ -205,6 +215,17 @@ public final class SyncedWrites {
                     .filter(primary -> primary.server().importing().contains(debt.slot()))
                     .forEach(primary -> raise(debt, primary));
         }
+    }
+
+    /** Such a replica ran beside its primary, with no higher epoch, and so has none of the keys that came later. */
+    private static boolean wasPromotedByHand(Roster.Instance primary, Debt debt) {
+        return primary.server().successions() > 0
+                && debt.owner()
+                        .filter(last -> last.clusterUid().equals(primary.clusterUid())
+                                && last.shard().equals(primary.shard())
+                                && last.server().configEpoch()
+                                        >= primary.server().configEpoch())
+                        .isPresent();
     }
 
     /** A primary that was replaced behind a partition may go on serving. Its writes are lost, with or without volumes. */

@@ -26,8 +26,8 @@ class StarvedOperatorIT {
     /** This is longer than the operator waits for an answer. */
     private static final Duration STOP = Duration.ofMillis(2_500);
 
-    /** This is so short that the next stop falls between a question and its answer. */
-    private static final Duration MOMENT = Duration.ofMillis(5);
+    /** The operator runs this long between two stops. */
+    private static final Duration TURN = Duration.ofMillis(200);
 
     @Test
     void healthyServersWithTlsAreNotBlamed(Scenario scenario, @TempDir Path folder)
@@ -62,7 +62,7 @@ class StarvedOperatorIT {
         scenario.faults().kill(primary);
         starveUntil(
                 scenario,
-                Duration.ofMillis(200),
+                List.of(),
                 "a new primary",
                 () -> jobs.behind("primary").stream().anyMatch(other -> !other.equals(name)));
         jobs.replaced(Set.of(name));
@@ -72,9 +72,13 @@ class StarvedOperatorIT {
     private static void assertLeftAlone(Scenario scenario, ValkeyClusterHandle cluster, Runnable awaitSettled) {
         Set<String> pods = scenario.history().podNames();
         int known = scenario.history().statuses(cluster.name()).size();
+        // The servers stand still during the operator's turns, so that its next stop falls between a question and its
+        // answer.
         starveUntil(
                 scenario,
-                MOMENT,
+                cluster.pods().stream()
+                        .flatMap(pod -> scenario.bench().processes().of(pod).stream())
+                        .toList(),
                 "the operator to notice",
                 () -> scenario.operatorLines().stream().anyMatch(line -> line.says(TOO_SLOW)));
         // A step that was put off is repeated within this time.
@@ -85,17 +89,20 @@ class StarvedOperatorIT {
                 .allMatch(status -> status.notActive().isEmpty());
     }
 
-    private static void starveUntil(Scenario scenario, Duration turn, String what, BooleanSupplier holds) {
+    private static void starveUntil(Scenario scenario, List<Long> lateServers, String what, BooleanSupplier holds) {
         List<Long> operator = scenario.bench().operator().processesOfOne();
         try {
             Patience.until(LIMIT, what, () -> {
+                HostProcesses.signal(HostProcesses.Signal.STOP, lateServers);
                 HostProcesses.signal(HostProcesses.Signal.CONT, operator);
-                Patience.pause(turn);
+                Patience.pause(TURN);
                 HostProcesses.signal(HostProcesses.Signal.STOP, operator);
+                HostProcesses.signal(HostProcesses.Signal.CONT, lateServers);
                 Patience.pause(STOP);
                 return holds.getAsBoolean();
             });
         } finally {
+            HostProcesses.signal(HostProcesses.Signal.CONT, lateServers);
             HostProcesses.signal(HostProcesses.Signal.CONT, operator);
         }
     }

@@ -21,7 +21,6 @@ import com.gomomento.valkey.operator.core.port.RolloutPort;
 import com.gomomento.valkey.operator.core.port.VolumePort;
 import com.gomomento.valkey.operator.kubernetes.cache.FreshCopies;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
-import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
@@ -98,7 +97,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.secrets = new ReferencedSecrets(api, mirror.memory, journal, clock, pace);
         KnownCredentials known = new KnownCredentials();
         this.watches = new Watches(api, mirror, writer, journal, clock, pace);
-        Observer observer = new Observer(mirror, new LateReferences(api, mirror), known);
+        Observer observer = new Observer(mirror, api, known);
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.rollouts = new KubernetesRolloutPort(api, mirror);

@@ -146,6 +146,11 @@ public final class KindCache<T> {
         return Optional.ofNullable(since.get(new ObjectName(namespace, uid)));
     }
 
+    /** True if the object with this UID was deleted lately. */
+    synchronized boolean wasDeleted(String uid) {
+        return gone.of(uid).isPresent();
+    }
+
     /** The path that lists its objects in one namespace. */
     public String pathIn(String namespace) {
         return kind.path(namespace) + selector.map(query -> "?" + query).orElse("");

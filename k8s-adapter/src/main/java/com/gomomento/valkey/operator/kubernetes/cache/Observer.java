@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
 import com.gomomento.valkey.operator.core.rollout.Hold;
+import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
@@ -37,7 +38,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Builds the core's view of one cluster from the mirror. Only references that are missing there are read from the API
+ * Builds the core's view of one cluster from the mirror. Only references and pods that are missing there are read from the API
  * server.
  *
  * <p>An object belongs to the cluster only if the cluster's UID controls it, whatever its name or labels are (invariant
@@ -50,11 +51,13 @@ public final class Observer {
 
     private final Mirror mirror;
     private final LateReferences references;
+    private final LatePods latePods;
     private final KnownCredentials known;
 
-    public Observer(Mirror mirror, LateReferences references, KnownCredentials known) {
+    public Observer(Mirror mirror, ApiServer api, KnownCredentials known) {
         this.mirror = mirror;
-        this.references = references;
+        this.references = new LateReferences(api, mirror);
+        this.latePods = new LatePods(api, mirror);
         this.known = known;
     }
 
@@ -86,6 +89,7 @@ public final class Observer {
             stored.ifPresent(credentials -> known.remember(declaration.key(), uid, credentials));
             // ValkeyNodes are read first, so that a pod which one of them names is not missed.
             SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, declaration);
+            latePods.fetch(declaration.key().namespace(), records.values());
             SortedMap<NodeName, PodView> pods = members(mirror.pods, declaration);
             KubernetesView view = new KubernetesView(
                             records,

@@ -37,7 +37,7 @@ class LateReferencesTest {
     LateReferencesTest() throws IOException {
         server = new FakeApiServer(exchange -> script.answer(exchange));
         api = new ApiServer(server.config(), QUICK);
-        observer = new Observer(mirror, new LateReferences(api, mirror), new KnownCredentials());
+        observer = new Observer(mirror, api, new KnownCredentials());
     }
 
     @BeforeEach

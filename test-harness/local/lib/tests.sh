@@ -19,7 +19,7 @@ command_test() {
         shift 2
     fi
     tier=${1:-main}
-    [ $# -lt 2 ] || [[ "$1" =~ ^(it|soak|ci|mutation)$ ]] || die "test: '$2' after '$1': only 'it' takes names of tests"
+    [ $# -lt 2 ] || [[ "$1" =~ ^(it|soak|ci|mutation)$ ]] || die "test: '$2' after '$1': only it, soak, ci and mutation take more words"
     shift || true
     [[ " ${TIERS[*]} " == *" $tier "* ]] || die "test: no tier '$tier'; there are ${TIERS[*]}"
     if [ "$tier" = ci ]; then

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import java.util.Collection;
@@ -69,7 +70,7 @@ public final class Downgrade {
     }
 
     /** Returns what these shards keep: their image and version, and the resources of the last valid spec. */
-    static SortedMap<ShardId, ServerSpec> refused(
+    static SortedMap<ShardId, ServerSpec> keptServers(
             ClusterSpec spec, ObservedCluster cluster, ClusterDeclaration declaration) {
         Collection<Member> members = cluster.members().values();
         SortedMap<ShardId, ServerSpec> kept = new TreeMap<>();
@@ -87,8 +88,7 @@ public final class Downgrade {
                         .filter(name -> !name.isEmpty())
                         .findFirst()
                         .orElse(spec.server().image());
-                ClusterSpec valid = cluster.published()
-                        .flatMap(status -> status.details().specInForce())
+                ClusterSpec valid = SpecInForce.stored(cluster.published())
                         .map(stored -> stored.resolve(declaration))
                         .orElse(spec);
                 kept.put(

@@ -55,7 +55,7 @@ public record PodInputs(
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(
             ClusterSpec spec, Optional<AclFile> accessFile, ObservedCluster cluster, ClusterDeclaration declaration) {
-        SortedMap<ShardId, ServerSpec> downgrades = Downgrade.refused(spec, cluster, declaration);
+        SortedMap<ShardId, ServerSpec> downgrades = Downgrade.keptServers(spec, cluster, declaration);
         Templates templates = new Templates(spec, cluster.formed(), downgrades, cluster.kubernetes());
         RunningDirectives directives = new RunningDirectives(
                 spec,

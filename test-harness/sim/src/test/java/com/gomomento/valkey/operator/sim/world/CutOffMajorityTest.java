@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * on the other side. What clients wrote there must outlive the return of that Kubernetes node.
  */
 @Tag("long")
-@Tag("regression")
 class CutOffMajorityTest {
 
     private static final long CUT_MILLIS = 20_000;

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proof that the simulator can fail: operators with bugs that others have had break the invariant that is named for each. */
 @Tag("long")
-@Tag("regression")
 class HistoricalBugsTest {
 
     private static final long MOST_SEEDS = 2_000;

@@ -42,7 +42,6 @@ class InterruptedRecoveryTest {
     @ParameterizedTest
     @EnumSource
     @Tag("long")
-    @Tag("regression")
     void aStandaloneClusterStaysWithTheLastPrimarysVolume(Before before) {
         interruptAtEachChange(Reach.STANDALONE, before);
     }

@@ -22,7 +22,6 @@ class MixedSeedsTest {
 
     @Test
     @Tag("long")
-    @Tag("regression")
     void noSeedThatOnceFailedFailsAgain() throws IOException {
         assertThat(failures(SeedsTest.keptSeeds("/kept-mixed-seeds.txt"))).isEmpty();
     }

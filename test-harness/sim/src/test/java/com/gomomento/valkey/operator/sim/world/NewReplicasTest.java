@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** A replica counts its votes against the primaries that it has heard from. A new one must not take a minority for a majority. */
 @Tag("long")
-@Tag("regression")
 class NewReplicasTest {
 
     private static final long FORMED_MILLIS = 20_000;

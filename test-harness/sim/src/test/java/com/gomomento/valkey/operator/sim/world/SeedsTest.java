@@ -60,7 +60,6 @@ class SeedsTest {
 
     @Test
     @Tag("long")
-    @Tag("regression")
     void noSeedThatOnceFailedFailsAgain() throws IOException {
         assertThat(failures(keptSeeds("/kept-seeds.txt"))).isEmpty();
     }
@@ -76,7 +75,6 @@ class SeedsTest {
     /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. In 518, a server whose pod was gone was taken to have the memory of a spec that had grown since. */
     @Test
     @Tag("long")
-    @Tag("regression")
     void noStandaloneSeedThatOnceFailedFailsAgain() {
         assertThat(failures(LongStream.of(518, 661), Scenarios::drawStandalone)).isEmpty();
     }
@@ -103,7 +101,6 @@ class SeedsTest {
      */
     @Test
     @Tag("long")
-    @Tag("regression")
     void noSeedWithBackupsThatOnceFailedFailsAgain() {
         assertThat(failures(LongStream.of(880000032, 880000088, 990200096), Scenarios::drawBackups))
                 .isEmpty();
@@ -127,7 +124,6 @@ class SeedsTest {
     /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. In 408 two operators left a pod whose claim did not exist. In 880000054 a primary handed over while the other shard was not back yet. */
     @Test
     @Tag("long")
-    @Tag("regression")
     void noSeedWithVolumesThatOnceFailedFailsAgain() {
         assertThat(failures(LongStream.of(71, 351, 378, 408, 551, 880_000_054), Scenarios::drawVolumes))
                 .isEmpty();

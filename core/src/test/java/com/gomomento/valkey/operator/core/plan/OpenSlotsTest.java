@@ -5,11 +5,8 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
-import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -17,7 +14,6 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Moves key by key that have stopped half way. */
@@ -30,22 +26,7 @@ class OpenSlotsTest {
 
     /** Opens both slots on a node, as its own line says. */
     private static void open(SceneNode node, NodeId peer, boolean outgoing) {
-        List<OpenSlot> slots =
-                Stream.of(5, 6).map(slot -> new OpenSlot(slot, outgoing, peer)).toList();
-        node.delusions.put(
-                node.id,
-                Optional.of(new MemberBelief(
-                        node.id,
-                        Optional.of(node.ip),
-                        Optional.empty(),
-                        node.follows.isPresent() ? Role.REPLICA : Role.PRIMARY,
-                        node.follows.map(primary -> primary.id),
-                        MemberBelief.Health.OK,
-                        false,
-                        true,
-                        new ConfigEpoch(node.epoch),
-                        node.slots,
-                        slots)));
+        Plans.open(node, new OpenSlot(5, outgoing, peer), new OpenSlot(6, outgoing, peer));
     }
 
     /** Found by the simulator: slots that reach a server while it refuses clients are not served. */
@@ -58,6 +39,66 @@ class OpenSlotsTest {
         assertThat(actions(plan, ValkeyAction.MoveSlots.class)).isEmpty();
         assertThat(plan.status().message())
                 .contains("2 open slots wait on " + source.name + " until " + target.name + " serves clients");
+    }
+
+    @Test
+    void aTargetThatCannotReadTheKeysIsReplacedThoughSlotsAreOpen() {
+        SceneNode replica = openTowardsValkey8();
+        Plan plan = scene.plan();
+        assertThat(actions(plan, ValkeyAction.MoveSlots.class)).isEmpty();
+        assertThat(only(plan, KubernetesAction.CreateMember.class).replaces()).contains(replica.name);
+        assertThat(plan.status().message())
+                .contains("2 open slots wait on " + source.name + " until " + target.name + " has been replaced");
+
+        SceneNode successor = scene.add(1, 1).joinedUnder(target);
+        successor.replaces = Optional.of(replica.name);
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(replica.name);
+    }
+
+    @Test
+    void thatTargetHandsOverAndStaysUntilTheSlotsHaveMoved() {
+        scene.nodes.remove(openTowardsValkey8());
+        scene.add(1, 1).joinedUnder(target);
+        SceneNode successor = scene.add(1, 0).joinedUnder(target);
+        successor.replaces = Optional.of(target.name);
+        Plan plan = scene.plan();
+        assertThat(only(plan, ValkeyAction.Failover.class).node()).isEqualTo(successor.name);
+        assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
+
+        source.version = "8.1.1";
+        assertThat(actions(scene.plan(), ValkeyAction.Failover.class))
+                .as("slots that can move")
+                .isEmpty();
+    }
+
+    @Test
+    void aNewShardIsLedByTheMemberThatHasGotKeys() {
+        scene.shards = 4;
+        SceneNode old = scene.add(3, 0);
+        SceneNode successor = scene.add(3, 0);
+        successor.replaces = Optional.of(old.name);
+        for (SceneNode node : List.of(old, successor)) {
+            node.met = true;
+            node.joined = true;
+        }
+        Plans.outdate(scene, old);
+        open(source, old.id, true);
+        open(old, source.id, false);
+        Plan plan = scene.plan();
+        assertThat(only(plan, ValkeyAction.Replicate.class).node()).isEqualTo(successor.name);
+        assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
+    }
+
+    /** Returns the target's replica. */
+    private SceneNode openTowardsValkey8() {
+        SceneNode replica = scene.node(1, 1);
+        open(source, target.id, true);
+        for (SceneNode old : List.of(target, replica)) {
+            open(old, source.id, false);
+            Plans.outdate(scene, old);
+            old.version = "8.1.1";
+        }
+        return replica;
     }
 
     private void becamePrimary(SceneNode heir, SceneNode dead) {

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -128,5 +129,24 @@ final class Plans {
                 status.slotsAssigned(),
                 status.version(),
                 status.endpoint());
+    }
+
+    /** A live server says that it moves these slots key by key. */
+    static void open(SceneNode node, OpenSlot... slots) {
+        MemberBelief line = node.line();
+        node.delusions.put(
+                node.id,
+                Optional.of(new MemberBelief(
+                        line.id(),
+                        line.ip(),
+                        line.hostname(),
+                        line.role(),
+                        line.primary(),
+                        line.health(),
+                        false,
+                        true,
+                        line.epoch(),
+                        line.slots(),
+                        List.of(slots))));
     }
 }

@@ -88,6 +88,25 @@ class ProgressMessageTest {
         assertThat(message()).matches("resharding to 4 shards, 1,36\\d of 4,096 slots moved \\(about 2 min left\\)");
     }
 
+    /** Two operators may remember different totals, and must not overwrite each other's status for as long as the slots wait. */
+    @Test
+    void aReshardingThatWaitsForLongNamesOnlyWhatIsLeft() {
+        newShard().version = "8.1.1";
+        scene.planAndRemember();
+        scene.now = scene.now.plusSeconds(60);
+        assertThat(message()).startsWith("resharding to 4 shards, 4,096 slots still to move");
+    }
+
+    @Test
+    void aNewShardChangesItsPrimaryBeforeItGetsSlots() {
+        SceneNode lead = newShard();
+        Plans.outdate(scene, lead);
+        SceneNode successor = scene.add(3, 0).joinedUnder(lead);
+        successor.replaces = Optional.of(lead.name);
+        assertThat(message()).contains("pod " + successor.name + " becomes the primary in place of " + lead.name);
+        assertThat(Plans.actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
+    }
+
     @Test
     void aChangingEstimateDoesNotHideThatNothingEnds() {
         successorInARollingUpdate().loads = true;

@@ -46,7 +46,7 @@ class StartSlotsTest {
     void aSlotThatALiveShardHasOpenTowardsTheVolumeIsOpenOnThatEndToo() {
         world.kill(List.of(primary, replica));
         int ofThird = third.slots.ranges().getFirst().first();
-        VolumeScene.open(
+        Plans.open(
                 second,
                 new OpenSlot(1, false, primary.id),
                 new OpenSlot(2, false, third.id),
@@ -59,7 +59,7 @@ class StartSlotsTest {
     void theEndOfAMoveIsRecognizedByAnyVolumeOfTheShardWhenItsValkeyNodesAreGone() {
         world.kill(List.of(primary, replica));
         scene.nodes.removeAll(List.of(primary, replica));
-        VolumeScene.open(second, new OpenSlot(1, false, replica.id));
+        Plans.open(second, new OpenSlot(1, false, replica.id));
 
         assertThat(start().openSlots()).containsExactly(new OpenSlot(1, true, second.id));
     }
@@ -93,7 +93,7 @@ class StartSlotsTest {
         world.kill(List.of(primary, replica));
         assertThat(starts(world.step())).as("without a move").isEmpty();
 
-        VolumeScene.open(second, new OpenSlot(1, true, primary.id));
+        Plans.open(second, new OpenSlot(1, true, primary.id));
         Start start = start();
 
         assertThat(start.position().slots()).isEqualTo(SlotSet.EMPTY);
@@ -106,7 +106,7 @@ class StartSlotsTest {
         primary.slots = SlotSet.EMPTY;
         world.kill(List.of(primary, replica));
         world.readers.clear();
-        VolumeScene.open(second, new OpenSlot(1, true, third.id));
+        Plans.open(second, new OpenSlot(1, true, third.id));
 
         assertThat(only(VolumeAction.Read.class, world.step())).isEmpty();
     }

@@ -132,7 +132,7 @@ class UnusedVolumesTest {
                 .isEmpty();
 
         taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN);
-        VolumeScene.open(primary, new OpenSlot(1, true, taker.id));
+        Plans.open(primary, new OpenSlot(1, true, taker.id));
         assertThat(deletedVolumes(world.step())).as("slots move").isEmpty();
 
         primary.delusions.clear();

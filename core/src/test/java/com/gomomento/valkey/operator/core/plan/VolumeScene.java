@@ -18,7 +18,6 @@ import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
-import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -152,25 +151,6 @@ final class VolumeScene {
                 Optional.empty(),
                 "cache:6379",
                 StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.RESTORE, Optional.of(lost), 0)))));
-    }
-
-    /** A live server says that it moves these slots key by key. */
-    static void open(SceneNode node, OpenSlot... slots) {
-        MemberBelief line = node.line();
-        node.delusions.put(
-                node.id,
-                Optional.of(new MemberBelief(
-                        line.id(),
-                        line.ip(),
-                        line.hostname(),
-                        line.role(),
-                        line.primary(),
-                        line.health(),
-                        false,
-                        true,
-                        line.epoch(),
-                        line.slots(),
-                        List.of(slots))));
     }
 
     /** Plans, and carries out the writes to annotations. */

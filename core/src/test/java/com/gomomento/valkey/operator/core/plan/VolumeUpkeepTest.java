@@ -45,7 +45,7 @@ class VolumeUpkeepTest {
 
     @Test
     void allServersSyncEachWriteWhileSlotsAreOpen() {
-        VolumeScene.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
+        Plans.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
 
         assertThat(told(VolumeDirectives.FSYNC))
                 .hasSize(6)
@@ -54,7 +54,7 @@ class VolumeUpkeepTest {
 
     @Test
     void aMoveThatHasBegunIsSyncedOnADiskThatFillsButNotOnOneThatFails() {
-        VolumeScene.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
+        Plans.open(primary, new OpenSlot(1, true, scene.node(1, 0).id));
         AppendOnlyFile filling =
                 new AppendOnlyFile(VolumeScene.GIB - 1000, VolumeScene.GIB / 2, false, false, false, 0);
         SceneNode bystander = scene.node(2, 0);

@@ -22,6 +22,8 @@ class HeldUpSlotsIT {
     private static final Duration TELLING = Duration.ofSeconds(60);
     private static final Duration SCALING = Duration.ofMinutes(2);
 
+    private static final Reply OK = new Reply.Text("OK");
+
     /** A server agrees to a move before it asks the other end. */
     @Test
     void theOtherEndRefusesTheMove(Scenario scenario) throws IOException {
@@ -97,6 +99,53 @@ class HeldUpSlotsIT {
         }
         assertThat(ask(cluster.member(0, true), "EVAL", "return #redis.call('KEYS', 'full:*')", "0"))
                 .isEqualTo(new Reply.Amount(1_400));
+    }
+
+    /** A replica with Valkey 9 that takes the source's place half way through a move leaves the same state. */
+    @Test
+    void openSlotsWhoseTargetIsTooOldForTheirKeys(Scenario scenario) throws IOException {
+        String config = scenario.config("old", scenario.image("8.1.1"), Map.of());
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 2, 0));
+        scenario.check(cluster).settled(SCALING);
+        Canaries canaries = cluster.writeCanaries();
+        String replaced = cluster.member(0, true).getMetadata().getName();
+        Pod target = cluster.member(1, true);
+        // Its successor can't copy it, so the upgrade stops after the first shard.
+        ask(target, "ACL", "SETUSER", "_operator", "-acl");
+        ask(target, "ACL", "SETUSER", "_replication", "-psync", "-sync");
+        scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image(Scenario.SERVER_VERSION)));
+        Patience.until(
+                SCALING, "the first shard's upgrade", () -> !cluster.podNames().contains(replaced));
+        cluster.pause(TELLING);
+        Pod source = cluster.member(0, true);
+        String slot = "3300";
+        ask(source, "SET", "{b}stayed", "1");
+        assertThat(ask(target, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(source)))
+                .isEqualTo(OK);
+        assertThat(ask(source, "CLUSTER", "SETSLOT", slot, "MIGRATING", id(target)))
+                .isEqualTo(OK);
+        try (ClusterClient client = cluster.client()) {
+            assertThat(client.callAll(TELLING, new TreeMap<>(Map.of("{b}new", List.of("SET", "{b}new", "1")))))
+                    .containsValue(OK);
+        }
+        cluster.patch(Map.of("paused", false));
+        cluster.awaitMessage("a version that can read their keys", TELLING);
+
+        try (Writer writer = cluster.startWriter()) {
+            ask(target, "ACL", "LOAD");
+            scenario.check(cluster).settled(SCALING);
+            writer.stop();
+            writer.assertNothingLost();
+        }
+        canaries.assertAll();
+        try (ClusterClient client = cluster.client()) {
+            assertThat(client.callAll(TELLING, new TreeMap<>(Map.of("{b}", List.of("EXISTS", "{b}stayed", "{b}new")))))
+                    .containsValue(new Reply.Amount(2));
+        }
+    }
+
+    private static String id(Pod pod) {
+        return ((Reply.Text) ask(pod, "CLUSTER", "MYID")).value();
     }
 
     private static void wishMemory(Scenario scenario, String memory, String policy) {

@@ -1,10 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -148,9 +146,8 @@ public final class RetireRule implements Rule {
         for (Seat seat : shard.seats()) {
             for (Member old : seat.replaced()) {
                 Member successor = Removal.keeper(seat);
-                Optional<String> obstacle = isTooOldForSlots(shard, old, successor, situation)
-                        ? Optional.empty()
-                        : obstacle(shard, old, successor, situation).or(() -> Removal.obstacle(old, situation));
+                Optional<String> obstacle =
+                        obstacle(shard, old, successor, situation).or(() -> Removal.obstacle(old, situation));
                 draft.because(Reason.Kind.PROGRESS, "pod " + successor.name() + " replaces " + old.name(), obstacle);
                 if (obstacle.isEmpty()) {
                     old.pod()
@@ -162,31 +159,9 @@ public final class RetireRule implements Rule {
         }
     }
 
-    /**
-     * True for the empty primary of a new shard that can't read the keys of another shard. It would hand over only once it has slots, and
-     * it gets none. So it goes without a failover.
-     */
-    private static boolean isTooOldForSlots(Shard shard, Member old, Member successor, Situation situation) {
-        if (!old.live() || !successor.live() || shard.lead().filter(old::is).isEmpty()) {
-            return false;
-        }
-        boolean empty = shard.members().stream().noneMatch(member -> Removal.hasSlots(member, situation))
-                && !situation.slotsMove()
-                && situation.cluster().servedSlots().equals(SlotSet.ALL);
-        return empty
-                && situation.hasQuorum()
-                && situation.live().stream()
-                        .filter(Member::ownsSlots)
-                        .map(owner -> owner.answer().orElseThrow())
-                        .anyMatch(source -> !Guards.canRead(old.answer().orElseThrow(), source)
-                                && Guards.canRead(successor.answer().orElseThrow(), source));
-    }
-
     /** Returns what has to come before a successor and its shard can do without the member that it replaces. */
     private static Optional<String> obstacle(Shard shard, Member old, Member successor, Situation situation) {
-        Optional<Member> serving = shard.owner()
-                .or(() -> unreadableLead(shard, old, situation))
-                .filter(owner -> owner.serves() && !owner.is(old));
+        Optional<Member> serving = situation.primaryOf(shard).filter(owner -> owner.serves() && !owner.is(old));
         if (serving.isEmpty()) {
             return Optional.of("another pod of shard " + shard.id().index() + " is primary and serves clients");
         }
@@ -199,13 +174,6 @@ public final class RetireRule implements Rule {
                         .or(() -> OutsideClients.obstacle(successor, old, situation))
                         .or(() -> missingCopy(shard, old, owner, situation))
                 : Optional.empty();
-    }
-
-    /** A new shard gets slots only when all its pods are in sync. So a member that is too old for that goes before the shard has an owner. */
-    private static Optional<Member> unreadableLead(Shard shard, Member old, Situation situation) {
-        return shard.lead()
-                .filter(lead -> ViewAgreement.cannotReadPrimary(old, lead)
-                        && situation.cluster().servedSlots().equals(SlotSet.ALL));
     }
 
     /**

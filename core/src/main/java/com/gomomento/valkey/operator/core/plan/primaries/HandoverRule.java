@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gap: the primary of a shard is being replaced, or has to leave its Kubernetes node.
+ * Gap: the primary of a shard is being replaced, also one that has no slots yet, or has to leave its Kubernetes node.
  *
  * <p>Action: hand the shard over to the replica with the most data. The primary pauses its clients and sends every byte.
  *
@@ -37,13 +37,14 @@ public final class HandoverRule implements Rule {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
+            Optional<Member> primary = situation.primaryOf(shard);
             Optional<Seat> seat = shard.seats().stream()
-                    .filter(any -> shard.owner()
-                            .filter(owner -> any.replaced().stream().anyMatch(owner::is))
+                    .filter(any -> primary.filter(
+                                    owner -> any.replaced().stream().anyMatch(owner::is))
                             .isPresent())
                     .findFirst();
             if (shard.wanted() && seat.isPresent()) {
-                handOver(shard, shard.owner().orElseThrow(), seat.get().keeper().orElseThrow(), situation, draft);
+                handOver(shard, primary.orElseThrow(), seat.get().keeper().orElseThrow(), situation, draft);
             } else if (shard.wanted()) {
                 shard.owner()
                         .filter(owner -> leavesEarly(owner, situation) && isCalm(situation, draft))

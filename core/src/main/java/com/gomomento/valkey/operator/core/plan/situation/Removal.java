@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +32,7 @@ public final class Removal {
      */
     public static List<Seat> surplus(Shard shard, Situation situation) {
         int surplus = shard.filledSeats().size() - situation.spec().membersPerShard();
-        // A new shard has no owner yet. If other shards serve all slots, it has nothing to lose.
-        Optional<Member> primary = shard.owner()
-                .or(() -> situation.cluster().servedSlots().equals(SlotSet.ALL) ? shard.lead() : Optional.empty());
+        Optional<Member> primary = situation.primaryOf(shard);
         // A primary that may end at any moment needs all its replicas.
         if (primary.filter(lead -> lead.serves() && !lead.outlivesPod()).isEmpty() || surplus <= 0) {
             return List.of();
@@ -133,10 +130,14 @@ public final class Removal {
                 .isPresent();
     }
 
-    /** True if some view gives the member slots, or slots are moving to or from it. */
+    /**
+     * True if some view gives the member slots, or slots are moving to or from it. A replica's copy of the open slots does not count while
+     * they wait for an upgrade.
+     */
     public static boolean hasSlots(Member member, Situation situation) {
         return member.nodeId()
-                .filter(id -> situation.cluster().moving().contains(id)
+                .filter(id -> (situation.cluster().moving().contains(id)
+                                && !(member.follows().isPresent() && StalledMoves.awaitUpgrade(situation)))
                         || situation.connected().stream()
                                 .flatMap(view -> view.beliefs().of(id).stream())
                                 .anyMatch(line -> !line.slots().isEmpty()))

@@ -89,7 +89,7 @@ final class Shards {
 
     /**
      * Returns the member that is to get the shard's first slots. Empty if the shard may have had slots before, because their data
-     * may still be somewhere. A member with followers comes first, then the one that has received most data, then an up-to-date
+     * may still be somewhere. A member to which slots are moving comes first, then one with followers, then the one that has received most data, then an up-to-date
      * one, then one on a Kubernetes node from which few other shards are led.
      */
     private Optional<Member> designated(List<Member> members) {
@@ -113,7 +113,8 @@ final class Shards {
         return members.stream()
                 .filter(member -> member.live() && !inputs.disposable(member))
                 .filter(member -> member.answer().orElseThrow().role() == Role.PRIMARY)
-                .min(Comparator.comparing((Member member) -> !followed.contains(member.liveId()))
+                .min(Comparator.comparing((Member member) -> !cluster.moving().contains(member.liveId()))
+                        .thenComparing(member -> !followed.contains(member.liveId()))
                         .thenComparing(member -> member.answer().orElseThrow().offset(), Comparator.reverseOrder())
                         .thenComparing(member -> !inputs.isUpToDate(member))
                         .thenComparingInt(member -> member.machine()

@@ -172,6 +172,12 @@ public record Situation(
         return shard;
     }
 
+    /** Returns the owner of a shard's slots. A new shard has none yet, so its lead counts, if other shards serve all slots. */
+    public Optional<Member> primaryOf(Shard shard) {
+        return shard.owner()
+                .or(() -> shard.lead().filter(_ -> cluster.servedSlots().equals(SlotSet.ALL)));
+    }
+
     /** True if a member's server can't start: Kubernetes refused to create its pod, or says why the pod does not start. */
     public boolean blocked(Member member) {
         boolean refused = member.vitality() == Member.Vitality.PLANNED
@@ -183,13 +189,13 @@ public record Situation(
 
     /**
      * Returns why no shard may change its primary and no member may be replaced now, as a clause. They wait for a quorum, and
-     * until no slots move.
+     * until no slots move. Open slots that can't move before an upgrade don't hold that upgrade up.
      */
     public Optional<String> obstacle() {
         if (!hasQuorum) {
             return Optional.of(QUORUM);
         }
-        return slotsMove() ? Optional.of(NO_MOVES) : Optional.empty();
+        return slotsMove() && !StalledMoves.awaitUpgrade(this) ? Optional.of(NO_MOVES) : Optional.empty();
     }
 
     /** True if slots are moving: a migration is active, or slots are open. */

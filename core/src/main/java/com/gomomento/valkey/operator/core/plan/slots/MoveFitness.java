@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -42,5 +43,10 @@ final class MoveFitness {
             draft.slotsWaitForPods();
         }
         return obstacle;
+    }
+
+    /** True if the target can't read the source's keys yet. The rolling update that is under way mends that. */
+    static boolean isTooOld(Member target, Member source) {
+        return !Guards.canRead(target.answer().orElseThrow(), source.answer().orElseThrow());
     }
 }

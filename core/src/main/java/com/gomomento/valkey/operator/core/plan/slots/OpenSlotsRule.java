@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * <p>Action: finish it, to the target or the present primary of its shard. If every copy of the other side is gone, close the
  * slots. Note on the pods if a move has harmed clients, so that it is not repeated unchanged.
  *
- * <p>Evidence: a node says that its slots are open. Both shards have live owners, and the target serves clients.
+ * <p>Evidence: a node says that its slots are open. Both shards have live owners, and the target serves clients and can read the keys.
  *
  * <p>Guard: as for any move. Slots are closed only towards a node that is dead in the node's own view.
  *
@@ -126,6 +126,14 @@ public final class OpenSlotsRule implements Rule {
         }
         Action move = HarmfulMoves.move(source, target, slots, situation);
         if (draft.actions().contains(move) || HarmfulMoves.mustWait(source, situation, draft)) {
+            return;
+        }
+        if (MoveFitness.isTooOld(target, source)) {
+            draft.slotsWaitForPods();
+            draft.because(
+                    Reason.Kind.PROGRESS,
+                    slots.size() + " open slots wait on " + source.name() + " until " + target.name()
+                            + " has been replaced by a pod with a version that can read their keys");
             return;
         }
         if (!source.syncsEachWrite() || !target.syncsEachWrite()) {

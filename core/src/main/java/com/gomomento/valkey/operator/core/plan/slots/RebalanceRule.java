@@ -91,24 +91,14 @@ public final class RebalanceRule implements Rule {
         if (shareOut.moves().isEmpty()) {
             draft.othersMoveSlots();
         }
-        int total = situation
-                .ledger()
-                .moving()
-                .filter(before -> before.shards() == situation.spec().shards())
-                .map(before -> Math.max(before.slots(), remaining))
-                .orElse(remaining);
         Optional<String> obstacle = situation.complete()
                 ? Filling.holdsMoves(situation)
                         .filter(_ -> forMover.isEmpty())
                         .or(() -> startAll(shareOut, holders, situation, draft))
                 : Optional.of("every slot has an owner");
         boolean underWay = situation.slotsMove() || draft.beginsMove();
-        String progress = String.format(
-                Locale.ROOT,
-                "resharding to %s, %,d of %,d slots moved",
-                Count.of(situation.spec().shards(), "shard"),
-                total - remaining,
-                total);
+        String progress = "resharding to " + Count.of(situation.spec().shards(), "shard") + ", "
+                + count(remaining, situation, draft);
         if (underWay || obstacle.isEmpty()) {
             draft.progress(Draft.Rank.OPERATION, progress);
         } else {
@@ -120,6 +110,23 @@ public final class RebalanceRule implements Rule {
             draft.slotsFlow(progress);
         }
         draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
+    }
+
+    /**
+     * Says how far the resharding is. Two operators may remember different totals, and would overwrite each other's status for as long as
+     * the slots wait. So a long wait names only what both can see.
+     */
+    private static String count(int remaining, Situation situation, Draft draft) {
+        if (situation.isStuck() && !draft.movesSlots()) {
+            return String.format(Locale.ROOT, "%,d slots still to move", remaining);
+        }
+        int total = situation
+                .ledger()
+                .moving()
+                .filter(before -> before.shards() == situation.spec().shards())
+                .map(before -> Math.max(before.slots(), remaining))
+                .orElse(remaining);
+        return String.format(Locale.ROOT, "%,d of %,d slots moved", total - remaining, total);
     }
 
     /** Starts each move that can begin now. Returns what the first of the others waits for, unless users were told already. */
@@ -185,7 +192,9 @@ public final class RebalanceRule implements Rule {
                 ? FailedMoves.mustWait(source, target, situation, draft)
                 : HarmfulMoves.mustWait(source, situation, draft);
         boolean stopped = HarmfulMoves.hasStopped(source, situation, draft);
-        if (stopped || older(target, source) || (!target.ownsSlots() && ViewAgreement.hasTooOldReplica(to.shard()))) {
+        if (stopped
+                || MoveFitness.isTooOld(target, source)
+                || (!target.ownsSlots() && ViewAgreement.hasTooOldReplica(to.shard()))) {
             draft.slotsWaitForPods();
         }
         if (failed || stopped || MoveFitness.lacksDisk(from.shard(), to.shard(), arrivingBytes, situation, draft)) {
@@ -272,7 +281,7 @@ public final class RebalanceRule implements Rule {
         if (target.outlivesPod()) {
             return Optional.of(target.name() + ", whose pod is gone, has been replaced");
         }
-        if (older(target, source)) {
+        if (MoveFitness.isTooOld(target, source)) {
             return Optional.of(target.name() + " runs a version that can read the data of " + source.name());
         }
         if (!Guards.knowsEpoch(target.answer().orElseThrow(), source.answer().orElseThrow())) {
@@ -290,10 +299,9 @@ public final class RebalanceRule implements Rule {
     }
 
     /**
-     * True if a shard must change its primary first. There is nothing to wait for in three cases:
+     * True if a shard must change its primary first. There is nothing to wait for in two cases:
      *
      * <ol>
-     *   <li>The shard has no slots, so there is nothing to hand over.
      *   <li>The member that is being replaced still owns slots beside the owner. It can't leave before these have moved.
      *   <li>The successor can't start. Moving slots may free the memory that it needs.
      * </ol>
@@ -303,7 +311,7 @@ public final class RebalanceRule implements Rule {
         boolean underWay = shard.seats().stream()
                 .anyMatch(seat ->
                         !seat.replaced().isEmpty() && seat.standing().stream().noneMatch(situation::blocked));
-        return shard.wanted() && shard.owner().isPresent() && underWay && !secondOwner;
+        return shard.wanted() && underWay && !secondOwner;
     }
 
     private static boolean ready(Member lead, Situation situation) {
@@ -360,11 +368,6 @@ public final class RebalanceRule implements Rule {
     private static boolean cannotStart(Shard shard) {
         return shard.standing().stream()
                 .anyMatch(member -> member.pod().flatMap(PodView::trouble).isPresent());
-    }
-
-    /** True if the target can't read the source's keys yet. The rolling update that is under way mends that. */
-    private static boolean older(Member target, Member source) {
-        return !Guards.canRead(target.answer().orElseThrow(), source.answer().orElseThrow());
     }
 
     private static ServerVersion version(Member member) {

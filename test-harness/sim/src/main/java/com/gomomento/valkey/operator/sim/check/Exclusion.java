@@ -14,7 +14,8 @@ import java.util.TreeSet;
 
 /**
  * S13: while a slot migration runs, no operator deletes the pod of its source or target, and no planned failover
- * replaces either. Two running migrations have no slot in common.
+ * replaces either. Two running migrations have no slot in common. A primary may hand over with open slots whose target can't read
+ * the keys of their source, because nothing else ends that migration.
  *
  * <p>Only a single operator is checked. With two, one may start a migration just after the other has looked. The engine
  * then ends the migration, and the keys stay where they were.
@@ -37,7 +38,7 @@ public final class Exclusion extends Invariant {
                     // still believes.
                     .filter(process -> process.server().answers() && !truth().cutOff(process))
                     .ifPresent(process -> check(
-                            !migrates(process),
+                            !migrates(process, true),
                             "an operator deletes pod " + before.key().name()
                                     + ", which takes part in a slot migration"));
         }
@@ -52,7 +53,8 @@ public final class Exclusion extends Invariant {
             truth().roster()
                     .find(failover.primary())
                     .ifPresent(primary -> check(
-                            !migrates(primary), primary + " is told to hand over, but takes part in a slot migration"));
+                            !migrates(primary, false),
+                            primary + " is told to hand over, but takes part in a slot migration"));
         }
         if (action instanceof ValkeyAction.MoveSlots move) {
             truth().roster().find(server.id()).ifPresent(source -> {
@@ -74,7 +76,7 @@ public final class Exclusion extends Invariant {
         }
     }
 
-    private boolean migrates(Roster.Instance process) {
+    private boolean migrates(Roster.Instance process, boolean evenIfStalled) {
         TreeSet<NodeId> ends = new TreeSet<>();
         for (Roster.Instance other : truth().roster().existing(process.clusterUid())) {
             NodeReport.Reachable report = other.server().report();
@@ -89,11 +91,21 @@ public final class Exclusion extends Invariant {
                 ends.add(migration.target());
             }
             for (OpenSlot slot : report.self().openSlots()) {
-                ends.add(report.id());
-                ends.add(slot.peer());
+                if (evenIfStalled || !isStalled(other.server(), slot)) {
+                    ends.add(report.id());
+                    ends.add(slot.peer());
+                }
             }
         }
         return ends.contains(process.server().id());
+    }
+
+    private boolean isStalled(Server server, OpenSlot slot) {
+        return truth().roster()
+                .find(slot.peer())
+                .map(peer -> peer.server().release().major() - server.release().major())
+                .filter(ahead -> slot.outgoing() ? ahead < 0 : ahead > 0)
+                .isPresent();
     }
 
     private static List<SlotMigration> under(NodeReport.Reachable report) {

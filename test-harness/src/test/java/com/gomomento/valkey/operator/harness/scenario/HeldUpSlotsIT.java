@@ -124,9 +124,9 @@ class HeldUpSlotsIT {
                 .isEqualTo(OK);
         assertThat(ask(source, "CLUSTER", "SETSLOT", slot, "MIGRATING", id(target)))
                 .isEqualTo(OK);
-        try (ClusterClient client = cluster.client()) {
-            assertThat(client.callAll(TELLING, new TreeMap<>(Map.of("{b}new", List.of("SET", "{b}new", "1")))))
-                    .containsValue(OK);
+        try (RespConnection connection = RespConnection.open(target.getStatus().getPodIP(), TELLING)) {
+            connection.call("ASKING");
+            assertThat(connection.call("SET", "{b}new", "1")).isEqualTo(OK);
         }
         cluster.patch(Map.of("paused", false));
         cluster.awaitMessage("a version that can read their keys", TELLING);

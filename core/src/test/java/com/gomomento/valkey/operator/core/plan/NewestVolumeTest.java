@@ -31,6 +31,17 @@ class NewestVolumeTest {
     private final SceneNode replica = scene.node(0, 1);
 
     @Test
+    void aReplicaThatFollowsAnotherShardIsNoLiveCopy() {
+        replica.follows = Optional.of(scene.node(1, 0));
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(16);
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
     void aReplicasVolumeIsWaitedForIfALivePrimaryHasSeenTheSlotsLeaveTheOldPrimary() {
         world.kill(List.of(primary, replica));
         world.away(replica);

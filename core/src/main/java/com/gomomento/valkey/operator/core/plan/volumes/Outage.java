@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,7 +55,8 @@ record Outage(
                 .forEach((id, volumes) -> {
                     Optional<Shard> shard =
                             Optional.ofNullable(situation.shards().get(id));
-                    if (shard.filter(known -> hasLiveCopy(known, situation)).isEmpty()) {
+                    if (shard.filter(known -> hasLiveCopy(known, volumes, situation))
+                            .isEmpty()) {
                         List<Member> members = shard.map(Shard::members).orElse(List.of());
                         List<Candidate> candidates = volumes.stream()
                                 .map(volume -> Candidate.of(volume, situation))
@@ -89,15 +91,24 @@ record Outage(
         return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;
     }
 
-    static boolean hasLiveCopy(Shard shard, Situation situation) {
-        return !Succession.followers(shard, situation).isEmpty()
+    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, Situation situation) {
+        SlotSet noted = SlotSet.union(volumes.stream()
+                .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
+                .toList());
+        Predicate<Member> isOfShard = member -> !hasOtherSlots(member, noted, situation);
+        return Succession.followers(shard, situation).stream().anyMatch(isOfShard)
                 || MisplacedPrimaries.lead(shard, situation)
                 || shard.members().stream().anyMatch(situation.missing()::reachedByPeers)
                 || shard.live().stream()
-                        .anyMatch(member -> member.ownsSlots()
-                                || member.holdsCopy()
+                        .anyMatch(member -> ((member.ownsSlots() || member.holdsCopy()) && isOfShard.test(member))
                                 || !member.self().orElseThrow().openSlots().isEmpty()
                                 || (member.start().isPresent() && !isStarting(member, situation)));
+    }
+
+    /** True if somebody has made a replica follow another shard. It has none of the slots that are noted on the volumes, also after a takeover. */
+    private static boolean hasOtherSlots(Member member, SlotSet noted, Situation situation) {
+        SlotSet copied = member.follows().map(situation::believedSlots).orElse(member.slots());
+        return !noted.isEmpty() && !copied.isEmpty() && !copied.intersects(noted);
     }
 
     /** True if a member was put on an old volume, and the operator has not let it join the cluster yet. */

@@ -37,7 +37,7 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
     private boolean isInTheWay(Member member) {
         return member.live()
                 ? member.follows()
-                        .filter(id -> situation.standing(id).isEmpty())
+                        .filter(id -> situation.standing(id).isEmpty() && !member.holdsCopy())
                         .isPresent()
                 : !member.ended()
                         && member.pod().isPresent()

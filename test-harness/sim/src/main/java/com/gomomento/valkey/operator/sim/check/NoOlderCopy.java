@@ -45,12 +45,17 @@ public final class NoOlderCopy extends Invariant {
             boolean leads =
                     other.server().ownSlots().intersects(start.position().slots())
                             && !other.server().keys().isEmpty();
-            boolean follows =
-                    other.server().hasCopy() && !other.server().keys().isEmpty() && !truth().isIsolated(other);
+            boolean follows = other.server().hasCopy() && hasKeysOf(start, other) && !truth().isIsolated(other);
             check(
                     !other.shard().equals(pod.pod().shard()) || !truth().podStays(other) || !(leads || follows),
                     () -> "an operator starts volume " + start.volume() + " while " + other + " has a live copy");
         }
+    }
+
+    /** Somebody may have made a replica follow another shard. */
+    private static boolean hasKeysOf(Start start, Roster.Instance replica) {
+        return replica.server().keys().keySet().stream()
+                .anyMatch(name -> start.position().slots().contains((int) (name >>> 32)));
     }
 
     @Override

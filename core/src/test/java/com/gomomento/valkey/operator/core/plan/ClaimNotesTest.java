@@ -93,6 +93,17 @@ class ClaimNotesTest {
     }
 
     @Test
+    void theClaimOfADeletedReplicaIsSupersededOnlyWhileMostPrimariesAnswer() {
+        List<SceneNode> others = List.of(scene.node(1, 0), scene.node(2, 0));
+        others.forEach(SceneNode::frozen);
+        replica.vanished();
+        assertThat(standingAfterAStep(replica)).isEqualTo(VolumeNotes.Standing.CURRENT);
+
+        others.forEach(other -> other.answers = true);
+        assertThat(standingAfterAStep(replica)).isEqualTo(VolumeNotes.Standing.SUPERSEDED);
+    }
+
+    @Test
     void aSkippedClaimStaysSkippedWhenItsShardHasAPrimaryAgain() {
         scene.nodes.remove(replica);
         world.note(replica, VolumeNotes.Standing.SKIPPED);

@@ -75,10 +75,22 @@ public final class VolumeNotesRule implements Rule {
         }
         LastRoute.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
-        if (user.isEmpty() && VolumeNotes.standing(volume) != Standing.SKIPPED && isOutranked(volume, situation)) {
+        if (user.isEmpty()
+                && VolumeNotes.standing(volume) != Standing.SKIPPED
+                && isOutranked(volume, situation)
+                && !mayBeElected(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }
         return notes;
+    }
+
+    /** True if most primaries are out of sight. The volume's server may have outlived its pod among them, and may get their votes. */
+    private static boolean mayBeElected(Volume volume, Situation situation) {
+        return !situation.hasQuorum()
+                && VolumeNotes.position(volume)
+                        .map(Position::id)
+                        .flatMap(situation::lost)
+                        .isPresent();
     }
 
     private static void describe(

@@ -38,6 +38,16 @@ class RejoinTest {
     private final SceneNode replica = scene.node(0, 1);
 
     @Test
+    void aSecondPodOfOneNameIsDeletedThoughItHasLoadedTheVolume() {
+        VolumeScene cut = new VolumeScene(3, 0);
+        cut.kill(List.of(cut.scene.node(0, 0)));
+        SceneNode started = cut.pods.load(VolumeScene.created(cut.step()));
+        started.podUid = "made-again";
+
+        assertThat(VolumeScene.deletedPods(cut.step())).containsExactly(started.name);
+    }
+
+    @Test
     void aServerThatHasLoadedItsVolumeIsLetIntoTheCluster() {
         SceneNode started = world.pods.load(memberOnVolume());
 

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +94,10 @@ public final class RetireRule implements Rule {
                     .flatMap(PodView::trouble)
                     .filter(PodView.Unschedulable.class::isInstance)
                     .isPresent();
+        }
+        if (Start.isHeldBack(member.record(), answer)) {
+            // It has started from a volume. No other server knows of its slots, and the volume stays.
+            return true;
         }
         return answer.self().slots().isEmpty()
                 && situation.believedSlots(answer.id()).isEmpty()

@@ -121,6 +121,20 @@ class OutsideClientsTest {
                 .toList();
     }
 
+    @Test
+    void anOutsideNameIsTakenBackAfterTheServiceIsGone() {
+        SceneNode node = scene.node(0, 0);
+        assertThat(Plans.actions(scene.plan(), ValkeyAction.SetDirectives.class))
+                .isEmpty();
+
+        announce(node, 1);
+        node.tells.clear();
+
+        assertThat(Plans.only(scene.plan(), ValkeyAction.SetDirectives.class).changes())
+                .isEqualTo(Map.of(
+                        Announcement.HOSTNAME, node.name + ".cache.shop.svc.cluster.local", Announcement.PORT, "0"));
+    }
+
     private void announce(SceneNode node, int number) {
         String name = node.name + "." + DOMAIN;
         ports.put(number, node);

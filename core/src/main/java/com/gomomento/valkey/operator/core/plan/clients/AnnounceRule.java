@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.clients;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
@@ -36,20 +37,46 @@ public final class AnnounceRule implements Rule {
     public void apply(Situation situation, Draft draft) {
         Optional<ClientObject.Service> service = Wishes.seen(situation).service(ServiceName.EXTERNAL);
         if (service.isEmpty()) {
+            situation.live().stream()
+                    .filter(AnnounceRule::hasOutsideName)
+                    .forEach(member -> withdraw(member, situation, draft));
             return;
         }
         Function<Member, Map<String, String>> wanted =
                 service.get().announced().isEmpty() ? inside(situation) : outside(service.get(), situation);
         for (Member member : situation.live()) {
-            SortedMap<String, String> changes = changes(member, wanted.apply(member));
-            if (!changes.isEmpty()) {
-                draft.progress(Draft.Rank.ASIDE, "changing the address that pod " + member.name() + " tells clients");
-                draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), changes));
-            }
+            set(member, changes(member, wanted.apply(member)), draft);
         }
         if (service.get().announced().isEmpty() && !isWithdrawn(situation) && !situation.isStuck()) {
             draft.wakeWithin(GOSSIP_POLL);
         }
+    }
+
+    private static void set(Member member, SortedMap<String, String> changes, Draft draft) {
+        if (!changes.isEmpty()) {
+            draft.progress(Draft.Rank.ASIDE, "changing the address that pod " + member.name() + " tells clients");
+            draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), changes));
+        }
+    }
+
+    /** Without the Service, servers are not asked for these directives. But a late command of another operator may have set them again. */
+    private static boolean hasOutsideName(Member member) {
+        return member.self()
+                .flatMap(MemberBelief::hostname)
+                .filter(name -> name.startsWith(member.name() + ".") && !name.contains(".svc"))
+                .isPresent();
+    }
+
+    private static void withdraw(Member member, Situation situation, Draft draft) {
+        set(member, new TreeMap<>(insideAddress(member, situation)), draft);
+    }
+
+    private static Map<String, String> insideAddress(Member member, Situation situation) {
+        return Map.of(
+                Announcement.HOSTNAME,
+                member.name() + "." + situation.spec().endpointHost(),
+                portDirective(situation),
+                "0");
     }
 
     /** True if every server sends clients to where it would without an external Service. */
@@ -82,11 +109,7 @@ public final class AnnounceRule implements Rule {
         boolean byName = situation.spec().endpoint().tls().isPresent();
         boolean keepsType = byName || isOutsideNameKnown(situation);
         return member -> {
-            Map<String, String> wanted = new TreeMap<>(Map.of(
-                    Announcement.HOSTNAME,
-                    member.name() + "." + situation.spec().endpointHost(),
-                    portDirective(situation),
-                    "0"));
+            Map<String, String> wanted = new TreeMap<>(insideAddress(member, situation));
             if (!keepsType) {
                 wanted.put(Announcement.TYPE, "ip");
             }

@@ -71,6 +71,9 @@ public final class SyncedWrites {
     private final Map<String, Integer> successionsByPod = new TreeMap<>();
     private final Set<String> skipped = new TreeSet<>();
 
+    /** The UIDs of pods, in the order in which their servers last became primaries. */
+    private final List<String> reigns = new ArrayList<>();
+
     /** The UIDs of pods that were deleted while their primaries ran behind a cut. */
     private final Set<String> givenUp = new TreeSet<>();
 
@@ -137,7 +140,12 @@ public final class SyncedWrites {
                 givenUp.add(primary.podUid());
             }
             int successions = primary.server().successions();
-            if (successions > Objects.requireNonNullElse(successionsByPod.put(primary.podUid(), successions), 0)) {
+            Integer before = successionsByPod.put(primary.podUid(), successions);
+            if (before == null || successions > before) {
+                reigns.remove(primary.podUid());
+                reigns.add(primary.podUid());
+            }
+            if (successions > Objects.requireNonNullElse(before, 0)) {
                 keys.values().stream().filter(debt -> concerns(debt, primary)).forEach(debt -> succeed(debt, primary));
             }
         }
@@ -198,7 +206,7 @@ public final class SyncedWrites {
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()))
                 .max(Comparator.comparingLong(primary -> primary.server().configEpoch()));
         newest.filter(primary -> takesOver(debt, primary)).ifPresent(primary -> {
-            boolean isBack = debt.owners.contains(primary)
+            boolean isBack = ledBefore(primary, debt)
                     && givenUp.contains(debt.owners.getLast().podUid());
             if (isBack || wasPromotedByHand(primary, debt)) {
                 succeed(debt, primary);
@@ -221,17 +229,31 @@ public final class SyncedWrites {
     private static boolean wasPromotedByHand(Roster.Instance primary, Debt debt) {
         return primary.server().successions() > 0
                 && debt.owner()
-                        .filter(last -> last.clusterUid().equals(primary.clusterUid())
-                                && last.shard().equals(primary.shard())
+                        .filter(last -> sameShard(last, primary)
                                 && last.server().configEpoch()
                                         >= primary.server().configEpoch())
                         .isPresent();
     }
 
+    /** True for an earlier primary of the key's slot, also if the key was first written after it had been outvoted. */
+    private boolean ledBefore(Roster.Instance primary, Debt debt) {
+        return debt.owners.contains(primary)
+                || debt.owner()
+                        .filter(last -> sameShard(last, primary)
+                                && reigns.indexOf(primary.podUid()) < reigns.indexOf(last.podUid())
+                                && primary.server().configEpoch()
+                                        < last.server().configEpoch())
+                        .isPresent();
+    }
+
+    private static boolean sameShard(Roster.Instance one, Roster.Instance other) {
+        return one.clusterUid().equals(other.clusterUid()) && one.shard().equals(other.shard());
+    }
+
     /** A primary that was replaced behind a partition may go on serving. Its writes are lost, with or without volumes. */
-    private static boolean takesOver(Debt debt, Roster.Instance primary) {
+    private boolean takesOver(Debt debt, Roster.Instance primary) {
         return primary.server().serves().contains(debt.slot())
-                && (!debt.owners.contains(primary)
+                && (!ledBefore(primary, debt)
                         || (primary.clusterUid().equals(debt.owners.getLast().clusterUid())
                                 && primary.server().configEpoch()
                                         > debt.owners.getLast().server().configEpoch()));

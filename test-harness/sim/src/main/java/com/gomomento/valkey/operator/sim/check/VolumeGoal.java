@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +42,8 @@ public final class VolumeGoal {
                         && (storage.isPresent()
                                 || cluster.uid()
                                         .equals(claim.claim().annotations().get(VolumeNotes.CLUSTER))))
+                // It does so, too, after it has got storage: those claims may have data that it never had.
+                .filter(claim -> !isRetained(claim, cluster))
                 .flatMap(claim -> (used.contains(claim.key().name())
                                 ? gap(claim, storage.orElseThrow(), cluster)
                                 : Optional.of("is left over"))
@@ -52,6 +55,11 @@ public final class VolumeGoal {
                                 "panic".equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND)))
                         .findFirst()
                         .map(process -> process + " still has the directives with which it loaded its volume"));
+    }
+
+    private static boolean isRetained(Stored claim, Stored cluster) {
+        Map<String, String> notes = claim.claim().annotations();
+        return notes.containsKey(VolumeNotes.POSITION) && !cluster.uid().equals(notes.get(VolumeNotes.CLUSTER));
     }
 
     private static Optional<String> gap(Stored claim, Storage storage, Stored cluster) {

@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -30,6 +31,21 @@ class FollowTest {
 
         scene.now = Scene.NOW.plusSeconds(20);
         assertThat(only(scene.plan(), ValkeyAction.BumpEpoch.class).node()).isEqualTo(lead.name);
+    }
+
+    /** Found by the simulator: a replica that knew the slots of one primary alone was elected by its vote. */
+    @Test
+    void withThreeShardsANewPodWaitsOnlyToHearFromItsOwnPrimary() {
+        Scene scene = Scene.active(3, 0);
+        scene.replicas = 1;
+        SceneNode newcomer = scene.add(0, 1);
+        newcomer.met = true;
+        for (int shard = 0; shard < 3; shard++) {
+            NodeId unheard = scene.node(shard, 0).id;
+            newcomer.delusions.clear();
+            newcomer.delusions.put(unheard, Optional.of(Plans.primaryLine(unheard, SlotSet.EMPTY, false)));
+            assertThat(actions(scene.plan(), ValkeyAction.Replicate.class)).hasSize(shard == 0 ? 0 : 1);
+        }
     }
 
     /** Found by the simulator: a replica that knew three of five primaries was elected by two, and erased its primary's writes. */

@@ -26,7 +26,7 @@ import java.util.Optional;
  * <p>Action: make it follow. If peers don't believe the new roles or owners, raise config epochs.
  *
  * <p>Evidence: the lead says that it serves the shard, or no view gives the shard slots. All views that still get gossip know
- * both nodes. With four or more primaries, the member has heard from each. It does not have the last copy of another shard.
+ * both nodes. The member has heard from the lead, and with four or more primaries from each. It does not have the last copy of another shard.
  *
  * <p>Guard: the node owns no slot and knows the primary.
  *
@@ -37,7 +37,7 @@ public final class FollowRule implements Rule {
     /** Gossip has reached all nodes long before this time is over. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** A replica needs at least two votes, whichever primaries it knows. Among so few, that is always a majority. */
+    /** A replica that knows its own primary's slots needs at least two votes. Among so few, that is always a majority. */
     private static final int ALWAYS_SAFE_VOTERS = 3;
 
     @Override
@@ -159,8 +159,10 @@ public final class FollowRule implements Rule {
         Beliefs view = member.answer().orElseThrow().view();
         List<MemberBelief> voters = Succession.voters(lead);
         return member.follows().isEmpty()
-                && voters.size() > ALWAYS_SAFE_VOTERS
+                && voters.size() > 1
                 && voters.stream()
+                        .filter(voter ->
+                                voters.size() > ALWAYS_SAFE_VOTERS || voter.id().equals(lead.liveId()))
                         .filter(voter -> voter.health() == Health.OK && voter.linkUp())
                         .filter(voter -> situation
                                 .standing(voter.id())

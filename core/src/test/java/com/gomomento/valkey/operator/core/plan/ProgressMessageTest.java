@@ -108,6 +108,14 @@ class ProgressMessageTest {
     }
 
     @Test
+    void ofTwoEqualPodsOnOneSeatOfANewShardThePrimaryStays() {
+        SceneNode lead = newShard();
+        SceneNode twin = scene.add(3, 0).joinedUnder(lead);
+        twin.replaces = Optional.of(lead.name);
+        assertThat(message()).contains("pod " + lead.name + " replaces " + twin.name);
+    }
+
+    @Test
     void aChangingEstimateDoesNotHideThatNothingEnds() {
         successorInARollingUpdate().loads = true;
         for (int minute = 0; minute <= 20; minute++) {

@@ -79,7 +79,7 @@ public final class FailedHandovers {
     public static SortedMap<String, Ledger.Setback> remember(Situation situation) {
         SortedMap<String, Ledger.Setback> setbacks = new TreeMap<>();
         situation.live().stream()
-                .filter(Member::ownsSlots)
+                .filter(member -> member.follows().isEmpty())
                 .forEach(primary -> last(primary, situation).ifPresent(setback -> {
                     String key = key(primary.liveId());
                     setbacks.put(key, setback);

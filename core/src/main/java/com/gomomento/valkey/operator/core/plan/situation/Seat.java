@@ -37,6 +37,8 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .thenComparing(member -> isMovedAway(member, members))
                 .thenComparing(member -> !member.ownsSlots())
                 .thenComparing(member -> !member.live())
+                // In a shard without slots, the two would otherwise hand over to each other for ever.
+                .thenComparing(member -> !isFollowed(member, members))
                 .thenComparing(member -> !member.inSync())
                 .thenComparing(Member::name);
         return new Seat(
@@ -48,6 +50,10 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 members.stream()
                         .filter(member -> member.lost() || inputs.disposable(member))
                         .toList());
+    }
+
+    private static boolean isFollowed(Member member, List<Member> seat) {
+        return member.live() && seat.stream().anyMatch(other -> other.follows().equals(member.nodeId()));
     }
 
     /** True if a member has never come up and is outdated. It may wait for something that never happens. */

@@ -96,7 +96,9 @@ public final class Execution {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
         List<ValkeyAction> late =
                 new ArrayList<>(FinalCheck.lateClaims(all, observation, context.targets(), context.valkey()));
-        late.addAll(FinalCheck.lateChangesOfRole(all, Duration.between(plannedAt, context.now())));
+        Duration age = Duration.between(plannedAt, context.now());
+        late.addAll(FinalCheck.lateChangesOfRole(all, age));
+        late.addAll(FinalCheck.lateSyncs(all, age));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
             List<ValkeyAction> commands =

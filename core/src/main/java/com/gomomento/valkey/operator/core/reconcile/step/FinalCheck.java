@@ -12,6 +12,8 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +33,16 @@ import java.util.stream.Stream;
  *       is new, so it has not heard of that.
  *   <li>No primary hands over if that was decided a while ago. Too few of the other primaries may serve by now.
  *   <li>No node begins to copy another if that was decided a while ago. It may have the last copy of other data by now.
+ *   <li>No server begins to sync each write if that was decided a while ago. Its disk may be full by now, which would end it.
  * </ul>
  */
 public final class FinalCheck {
 
     /** Writes to Kubernetes take some milliseconds. Commands come later than this only if Kubernetes does not answer. */
     private static final Duration FRESH = Duration.ofSeconds(1);
+
+    /** What a server has said about its disk counts for this long. */
+    private static final Duration DISK_NEWS = Duration.ofSeconds(5);
 
     private FinalCheck() {}
 
@@ -178,6 +184,15 @@ public final class FinalCheck {
         return age.compareTo(FRESH) <= 0
                 ? List.of()
                 : commands.stream().filter(FinalCheck::canWait).toList();
+    }
+
+    /** Returns the commands that make a server sync each write, if they were decided more than 5 s ago. */
+    static List<ValkeyAction> lateSyncs(List<ValkeyAction> commands, Duration age) {
+        return commands.stream()
+                .filter(command -> age.compareTo(DISK_NEWS) > 0
+                        && command instanceof ValkeyAction.SetDirectives set
+                        && Storage.Fsync.ALWAYS.directive().equals(set.changes().get(VolumeDirectives.FSYNC)))
+                .toList();
     }
 
     private static boolean canWait(ValkeyAction command) {

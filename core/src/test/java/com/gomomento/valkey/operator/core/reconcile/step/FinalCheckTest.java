@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -113,6 +115,19 @@ class FinalCheckTest {
                 List.of(),
                 new NodeReport.MemoryUse(0, 0),
                 new TreeMap<>());
+    }
+
+    @Test
+    void onlyTheCommandToSyncEachWriteExpires() {
+        List<ValkeyAction> commands = Stream.of("always", "everysec")
+                .<ValkeyAction>map(when -> new ValkeyAction.SetDirectives(
+                        new NodeName("cache-1"),
+                        new NodeId("a".repeat(40)),
+                        new TreeMap<>(Map.of("appendfsync", when))))
+                .toList();
+
+        assertThat(FinalCheck.lateSyncs(commands, Duration.ofSeconds(5))).isEmpty();
+        assertThat(FinalCheck.lateSyncs(commands, Duration.ofSeconds(6))).containsExactly(commands.getFirst());
     }
 
     @Test

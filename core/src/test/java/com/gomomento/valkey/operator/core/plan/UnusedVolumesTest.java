@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,26 @@ class UnusedVolumesTest {
         assertThat(advice(plan))
                 .contains("the unused volume " + volumeOf(replica) + " has a higher epoch than its shard's primary");
         assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
+    }
+
+    @Test
+    void theEpochOfAVolumeThatWasReadAsBlankDoesNotProtectIt() {
+        VolumeScene lost = new VolumeScene(3, 0);
+        SceneNode old = lost.scene.node(2, 0);
+        lost.kill(List.of(old));
+        lost.read(old, Reading.State.BLANK);
+        lost.change(old, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
+        lost.stepAfter(16);
+        lost.scene.nodes.remove(old);
+        lost.readers.clear();
+        SceneNode empty = lost.scene.add(2, 0);
+        empty.met = true;
+        empty.joined = true;
+        empty.slots = old.slots;
+        empty.epoch = old.epoch - 1;
+        lost.giveVolume(empty);
+
+        assertThat(deletedVolumes(lost.step())).containsExactly(volumeOf(old));
     }
 
     @Test

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -34,6 +35,9 @@ import java.util.TreeMap;
  * <p>Invariants: S29, S30.
  */
 public final class VolumeNotesRule implements Rule {
+
+    /** On a volume: has any value if it was read and had no data. A shard that comes back empty may have a lower epoch than it. */
+    static final String BLANK = Markers.PREFIX + "blank";
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -100,6 +104,7 @@ public final class VolumeNotesRule implements Rule {
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
         notes.put(StartSpec.FAILED, "");
         notes.put(StartRoom.MADE, "");
+        notes.put(BLANK, "");
         notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation.declaration()).outlived(volume));
         notes.put(
                 VolumeNotes.STANDING,
@@ -131,10 +136,10 @@ public final class VolumeNotesRule implements Rule {
                 .isPresent();
     }
 
-    /** True if a volume's shard has a live primary whose epoch is no lower than the one that is noted on the volume. */
+    /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data. */
     static boolean isOutranked(Volume volume, Situation situation) {
         long noted = VolumeNotes.position(volume)
-                .filter(position -> !position.slots().isEmpty())
+                .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))
                 .map(Position::epoch)
                 .orElse(0L);
         return Optional.ofNullable(situation.shards().get(volume.shard()))

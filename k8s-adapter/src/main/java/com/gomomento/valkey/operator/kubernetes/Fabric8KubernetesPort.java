@@ -263,6 +263,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     }
 
     @Override
+    public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return executor.markPod(owner, mark, Optional.of(version));
+    }
+
+    @Override
     public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
         ClientWriter clients = new ClientWriter(writer, mirror);
         return parallel.all(actions, action -> clients.run(owner, action));

@@ -45,6 +45,14 @@ public interface KubernetesPort {
     }
 
     /**
+     * Marks a pod only if it still has this resource version; otherwise the result is {@code AlreadyDone}. An adapter that does not
+     * override this marks it in any case, which is enough for a single operator.
+     */
+    default ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return execute(owner, List.of(mark)).getFirst();
+    }
+
+    /**
      * Writes objects by which clients find the cluster, in parallel where that is faster. It is asked only of an adapter whose views
      * have {@link com.gomomento.valkey.operator.core.observe.ViewDetails#clientObjects}.
      *

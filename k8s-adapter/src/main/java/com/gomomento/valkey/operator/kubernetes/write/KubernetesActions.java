@@ -86,7 +86,7 @@ public final class KubernetesActions {
             case CreateMember member -> members.create(owner, member);
             case DeletePod pod -> deletePod(owner, pod);
             case DeleteRecord node -> deleteRecord(owner, node);
-            case MarkPod pod -> markPod(owner, pod);
+            case MarkPod pod -> markPod(owner, pod, Optional.empty());
             case WriteRecordStatus node -> writeRecordStatus(owner, node);
             case KubernetesAction.MarkFormed _ -> status.markFormed(owner);
         };
@@ -168,7 +168,8 @@ public final class KubernetesActions {
      * Uses a merge patch. Server-side apply would remove every label and annotation that an earlier apply set and this
      * one doesn't name.
      */
-    private ActionResult markPod(ClusterDeclaration owner, MarkPod pod) {
+    /** With a version, a pod that has changed since stays as it is. */
+    public ActionResult markPod(ClusterDeclaration owner, MarkPod pod, Optional<String> version) {
         ObjectName name = Names.member(owner.key(), pod.name());
         if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
             return OwnedWriter.foreign(ResourceKind.POD, name);
@@ -179,6 +180,10 @@ public final class KubernetesActions {
         }
         if (!pod.annotations().isEmpty()) {
             metadata.put("annotations", pod.annotations());
+        }
+        if (version.isPresent()) {
+            metadata.put("resourceVersion", version.get());
+            return writer.mergeUnlessOvertaken(ResourceKind.POD, name, WHOLE, metadata, Map.of());
         }
         return writer.merge(ResourceKind.POD, name, WHOLE, metadata, Map.of());
     }

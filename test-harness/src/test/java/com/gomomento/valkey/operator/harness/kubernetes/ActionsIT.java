@@ -178,6 +178,7 @@ class ActionsIT extends SharedBed {
                 .withName(member.name().value());
         pod.patch(MERGE, "{\"metadata\":{\"annotations\":{\"someone\":\"else\"}}}");
         String uid = cluster.pod(member).uid();
+        String first = cluster.pod(member).version();
         MarkPod mark = new MarkPod(
                 member.name(),
                 uid,
@@ -193,6 +194,19 @@ class ActionsIT extends SharedBed {
         assertThat(marked.getMetadata().getAnnotations())
                 .containsEntry("someone", "else")
                 .containsEntry("team", "shop");
+
+        MarkPod guarded = new MarkPod(member.name(), uid, new TreeMap<>(), new TreeMap<>(Map.of("team", "other")));
+        assertThat(port.markIfUnchanged(cluster.declaration(), guarded, first)).isEqualTo(new AlreadyDone());
+        assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("team", "shop");
+        TestCluster.eventually(
+                "a mark with the present version",
+                () -> port.markIfUnchanged(
+                                cluster.declaration(),
+                                guarded,
+                                pod.get().getMetadata().getResourceVersion())
+                        instanceof Applied);
+        assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("team", "other");
+
         assertThat(cluster.run(new MarkPod(member.name(), "another-uid", mark.labels(), mark.annotations())))
                 .isInstanceOf(Rejected.class);
     }

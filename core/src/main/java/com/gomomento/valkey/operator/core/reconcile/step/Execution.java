@@ -2,10 +2,12 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} has the last word on those that may have become harmful. */
@@ -43,8 +46,7 @@ public final class Execution {
         for (List<Action> batch : plan.batches()) {
             switch (batch.getFirst()) {
                 case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
-                case KubernetesAction _ ->
-                    collect(batch, kubernetes.execute(cluster, as(KubernetesAction.class, batch)));
+                case KubernetesAction _ -> write(as(KubernetesAction.class, batch));
                 case ResizePod _ -> collect(batch, kubernetes.resize(cluster, as(ResizePod.class, batch)));
                 case ClientAction _ ->
                     collect(batch, kubernetes.writeForClients(cluster, as(ClientAction.class, batch)));
@@ -62,6 +64,22 @@ public final class Execution {
 
     private static <A> List<A> as(Class<A> kind, List<Action> batch) {
         return batch.stream().map(kind::cast).toList();
+    }
+
+    /** If another operator has just lent memory to a pod, the note of that must stay. Otherwise nothing would take the memory back. */
+    private void write(List<KubernetesAction> batch) {
+        List<KubernetesAction> others = new ArrayList<>();
+        for (KubernetesAction action : batch) {
+            if (action instanceof KubernetesAction.MarkPod mark
+                    && "".equals(mark.annotations().get(Markers.RESIZED_TO))) {
+                PodView seen =
+                        Objects.requireNonNull(observation.kubernetes().pods().get(mark.name()));
+                collect(List.of(mark), List.of(kubernetes.markIfUnchanged(cluster, mark, seen.version())));
+            } else {
+                others.add(action);
+            }
+        }
+        collect(others, kubernetes.execute(cluster, others));
     }
 
     /** Deletes one pod after the other, because the last look at the servers gets old while the API server lets a deletion wait. */

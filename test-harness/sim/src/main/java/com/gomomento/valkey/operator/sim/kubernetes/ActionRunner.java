@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Runs one action as a series of calls to the API server, in the same order as the real adapter. */
 final class ActionRunner {
@@ -52,7 +53,7 @@ final class ActionRunner {
             case CreateMember member -> createMember(owner, member);
             case DeletePod pod -> deletePod(owner, pod);
             case DeleteRecord node -> writer.delete(owner, ObjectKey.node(key, node.name()), node.uid(), 0);
-            case MarkPod pod -> markPod(owner, pod);
+            case MarkPod pod -> markPod(owner, pod, Optional.empty());
             case WriteRecordStatus node -> writeRecordStatus(owner, node);
             case KubernetesAction.MarkFormed _ -> markFormed(owner);
         };
@@ -188,19 +189,22 @@ final class ActionRunner {
                 : writer.deleteUnchanged(key, pod.uid(), Long.parseLong(pod.version()), pod.graceSeconds());
     }
 
-    private ActionResult markPod(ClusterDeclaration owner, MarkPod pod) {
+    ActionResult markPod(ClusterDeclaration owner, MarkPod pod, Optional<Long> version) {
         ObjectKey key = ObjectKey.pod(owner.key(), pod.name());
         if (writer.belongsToAnother(owner, key, pod.uid())) {
             return OwnedWriter.foreign(key);
         }
-        return writer.merge(key, pod.uid(), content -> {
+        UnaryOperator<Content> mark = content -> {
             Content.Pod there = (Content.Pod) content;
             SortedMap<String, String> labels = new TreeMap<>(there.labels());
             labels.putAll(pod.labels());
             SortedMap<String, String> annotations = new TreeMap<>(there.annotations());
             annotations.putAll(pod.annotations());
             return there.marked(labels, annotations);
-        });
+        };
+        return version.isPresent()
+                ? writer.mergeUnchanged(key, version.get(), mark)
+                : writer.merge(key, pod.uid(), mark);
     }
 
     ActionResult resize(ClusterDeclaration owner, ResizePod pod) {

@@ -110,6 +110,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
+    public ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
+        return runner.markPod(owner, mark, Optional.of(Long.parseLong(version)));
+    }
+
+    @Override
     public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
         return actions.stream().map(action -> runner.run(owner, action)).toList();
     }

@@ -151,7 +151,8 @@ public final class FollowRule implements Rule {
 
     /**
      * True if a new pod has yet to hear which slots some primary has. A replica counts its votes against the primaries that it has heard
-     * from, so a minority could elect it behind a cut, and it would erase the writes of its own primary afterwards.
+     * from, so a minority could elect it behind a cut, and it would erase the writes of its own primary afterwards. One that has not
+     * heard from its own primary would also take over without that primary's slots and epoch.
      *
      * <p>The wait ends within the node time-out, because by then each primary has answered the pod or is suspected by it.
      */
@@ -159,7 +160,6 @@ public final class FollowRule implements Rule {
         Beliefs view = member.answer().orElseThrow().view();
         List<MemberBelief> voters = Succession.voters(lead);
         return member.follows().isEmpty()
-                && voters.size() > 1
                 && voters.stream()
                         .filter(voter ->
                                 voters.size() > ALWAYS_SAFE_VOTERS || voter.id().equals(lead.liveId()))

@@ -206,6 +206,20 @@ class ResizeTest {
         assertThat(only(scene.planAndRemember(), SetDirectives.class).changes()).containsValue("0");
     }
 
+    @Test
+    void aDeletedReplicaWaitsForItsCopyUntilItsServerHasEnded() {
+        primary.tells = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
+        primary.tells.put("repl-diskless-sync-delay", "60");
+        primary.usedBytes = 90 * MIB;
+        primary.commands = 10_000;
+        scene.replicas = 0;
+        replica.frozen().terminating = true;
+        assertThat(actions(scene.plan(), SetDirectives.class)).isEmpty();
+
+        scene.nodes.remove(replica);
+        assertThat(only(scene.plan(), SetDirectives.class).changes()).containsValue("0");
+    }
+
     /** Pods that an earlier release made compress what they send, which costs twice the memory. */
     @Test
     void serversOfEarlierReleasesGetTheDefaultsForCopies() {

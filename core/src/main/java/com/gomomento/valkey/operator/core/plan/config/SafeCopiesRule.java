@@ -106,7 +106,9 @@ public final class SafeCopiesRule implements Rule {
 
     /** Returns how long replicas have to wait for a copy. The gate opens only with memory to spare, or if some replica waits. */
     private static String delay(Member member, SortedMap<String, String> told, Situation situation) {
-        if (!member.ownsSlots() || situation.shardOf(member).standing().size() == 1) {
+        // A deleted replica asks for its copy until its server has ended.
+        if (!member.ownsSlots()
+                || situation.shardOf(member).members().stream().allMatch(mate -> mate.is(member) || mate.ended())) {
             return OPEN;
         }
         long pause = SlowSyncs.overruns(member, situation)

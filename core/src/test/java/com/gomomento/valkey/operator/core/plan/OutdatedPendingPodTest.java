@@ -32,7 +32,7 @@ class OutdatedPendingPodTest {
         SceneNode node = scene.add(lost.shard, lost.ordinal);
         node.replaces = Optional.of(lost.name);
         node.blocked(new PodView.Unschedulable("0/3 nodes are available: 3 Insufficient memory"));
-        node.createdAt = scene.now;
+        node.createdAt = scene.now.minusSeconds(3);
         return node;
     }
 
@@ -59,6 +59,13 @@ class OutdatedPendingPodTest {
         waiting.noted = true;
         waiting.vanished();
         assertThat(only(scene.planAndRemember(), CreateMember.class).replaces()).isEqualTo(Optional.of(waiting.name));
+    }
+
+    @Test
+    void itStaysUntilASecondOperatorHasSeenWhyItWaits() {
+        outdate(scene, waiting);
+        waiting.createdAt = scene.now.minusSeconds(2);
+        assertThat(Plans.actions(scene.plan(), DeletePod.class)).isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.time.Duration;
  *
  * <p>Action: delete it, so that a new member replaces it. RollRule can't do it, because it waits until the shard is in order.
  *
- * <p>Evidence: the pod is Pending, so its server has never run. Or the server has not answered for 1 min, and nothing depends on
+ * <p>Evidence: the pod is Pending, so its server has never run, and is at least 3 s old. Or the server has not answered for 1 min, and nothing depends on
  * it.
  *
  * <p>Guard: the pod's UID, and that it has not changed.
@@ -28,6 +28,12 @@ public final class OutdatedPendingPodRule implements Rule {
 
     /** A server that can be reached has answered within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /**
+     * Each operator finds out for itself that a new spec can't run, and then goes back to the previous one. If a pod went before the other
+     * had seen it fail, they would replace each other's pods for ever.
+     */
+    private static final Duration SEEN_BY_ALL = Duration.ofSeconds(3);
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -73,7 +79,10 @@ public final class OutdatedPendingPodRule implements Rule {
         boolean mute = pod.createdAt().plus(PATIENCE).isBefore(situation.now())
                 && shard.owner().filter(Member::serves).isPresent()
                 && Removal.unused(member, situation);
-        if (pending || mute) {
+        // Clocks may differ, and a wrong clock must not delay anything.
+        if (pending && Duration.between(pod.createdAt(), situation.now()).abs().compareTo(SEEN_BY_ALL) < 0) {
+            draft.wakeWithin(SEEN_BY_ALL);
+        } else if (pending || mute) {
             draft.because(
                     Reason.Kind.PROGRESS,
                     "replacing pod " + member.name() + ", which never started and has an outdated spec");

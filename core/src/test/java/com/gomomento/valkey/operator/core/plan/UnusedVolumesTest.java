@@ -121,7 +121,7 @@ class UnusedVolumesTest {
         lost.stepAfter(16);
         lost.scene.nodes.remove(old);
         lost.readers.clear();
-        SceneNode empty = lost.scene.add(2, 0);
+        SceneNode empty = lost.scene.add(2, 1);
         empty.met = true;
         empty.joined = true;
         empty.slots = old.slots;

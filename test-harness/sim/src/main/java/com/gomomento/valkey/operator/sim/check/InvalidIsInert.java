@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Mirror;
@@ -25,11 +24,8 @@ import java.util.TreeSet;
  */
 public final class InvalidIsInert extends Invariant {
 
-    /** Fingerprints of all inputs that were ever valid, by the cluster's UID. */
+    /** Fingerprints of all inputs that were ever valid. They go by the cluster's name, because volumes and lagging watches outlast a cluster. */
     private final Map<String, Set<String>> usable = new TreeMap<>();
-
-    /** The same by the cluster's name, because a volume keeps the image of its last server when its cluster is created again. */
-    private final Map<String, Set<String>> usableOnVolumes = new TreeMap<>();
 
     /**
      * The last version of each cluster whose spec was valid, by UID. A change of the ValkeyConfig that it refers to
@@ -71,8 +67,7 @@ public final class InvalidIsInert extends Invariant {
                 SimKubernetesPort.declaration(key, cluster), Mirror.catalog(truth().api()), ZoneSpread.BEST_EFFORT);
         if (resolution instanceof Resolution.Resolved(var spec)) {
             Fingerprint template = ServerConfig.template(spec);
-            usable.computeIfAbsent(cluster.uid(), _ -> new TreeSet<>()).add(template.hex());
-            usableOnVolumes.computeIfAbsent(key.name(), _ -> new TreeSet<>()).add(template.hex());
+            usable.computeIfAbsent(key.name(), _ -> new TreeSet<>()).add(template.hex());
             lastUsable.put(cluster.uid(), cluster);
         }
     }
@@ -84,9 +79,8 @@ public final class InvalidIsInert extends Invariant {
         }
         String owner = after.owner().orElse("");
         Set<String> known = Optional.ofNullable(lastUsable.get(owner))
-                .filter(_ -> pod.annotations().containsKey(Start.ANNOTATION))
-                .map(cluster -> usableOnVolumes.get(cluster.key().name()))
-                .orElse(usable.getOrDefault(owner, Set.of()));
+                .map(cluster -> usable.get(cluster.key().name()))
+                .orElse(Set.of());
         check(
                 known.contains(pod.template().hex()),
                 "an operator creates pod " + after.key().name() + " from inputs that were never valid");

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,6 +32,7 @@ public final class Machines {
     private final TreeSet<String> leftBehind = new TreeSet<>();
     private final TreeSet<String> deletedUnseen = new TreeSet<>();
     private final TreeSet<String> shutDown = new TreeSet<>();
+    private final List<String> shuttingDown = new ArrayList<>();
     private final SortedMap<String, Container> running = new TreeMap<>();
     private Predicate<String> hidden = _ -> false;
     private int machines;
@@ -252,12 +254,21 @@ public final class Machines {
         on(machine)
                 .forEach(container ->
                         timeline.after(delays.between(20, 900), () -> killContainer(container, "Terminated", 0)));
-        return api.nodes.taint(machine, Machine.Taint.SHUTDOWN, this);
+        Runnable untaint = api.nodes.taint(machine, Machine.Taint.SHUTDOWN, this);
+        shuttingDown.add(machine);
+        return () -> {
+            shuttingDown.remove(machine);
+            untaint.run();
+        };
     }
 
-    /** True if the shutdown of its Kubernetes node ends this pod's server. */
+    /** True if the shutdown of its Kubernetes node ends this pod's server, or the server has started during one. */
     public boolean shutsDown(String podUid) {
-        return shutDown.contains(podUid);
+        return shutDown.contains(podUid)
+                || container(podUid)
+                        .map(Container::machine)
+                        .filter(shuttingDown::contains)
+                        .isPresent();
     }
 
     /** Reconnects a Kubernetes node. It then ends the containers that it should no longer run. */

@@ -25,8 +25,8 @@ public final class Course {
     static final long BOUND_MILLIS = 480_000;
 
     private static final long LOOK_EVERY_MILLIS = 500;
-    /** After this time, everything has arrived that was delayed when the faults ended, and an operator at rest has measured the load. */
-    private static final long SETTLED_MILLIS = 16_000;
+    /** After this time, everything has arrived that was delayed when the faults ended. */
+    private static final long SETTLED_MILLIS = 12_000;
 
     private static final long QUIET_MILLIS = 45_000;
 

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import com.gomomento.valkey.operator.sim.check.Invariants;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -94,7 +95,8 @@ final class OperatorActivity {
     /** True if an action answers what clients write, which goes on after everything matches its spec. */
     private static boolean followsLoad(ValkeyAction action) {
         return action instanceof ValkeyAction.SetDirectives set
-                && set.changes().keySet().equals(Set.of("repl-diskless-sync-delay"));
+                && Set.of("repl-diskless-sync-delay", VolumeDirectives.REWRITE_FROM)
+                        .containsAll(set.changes().keySet());
     }
 
     private static String statusOf(Stored cluster) {

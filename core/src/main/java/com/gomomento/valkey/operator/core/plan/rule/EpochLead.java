@@ -104,14 +104,25 @@ public final class EpochLead {
                 .toList();
     }
 
+    /**
+     * True for a deleted primary of a shard with volumes. If it ended before it served again, a higher epoch would rank its volume above
+     * the newer one of a replica that was elected beyond the cut.
+     */
+    private static boolean mayEndOnItsVolume(Member owner, Situation situation) {
+        return owner.outlivesPod()
+                && situation.cluster().volumes().own().stream()
+                        .anyMatch(volume -> volume.shard().equals(owner.shard()));
+    }
+
     /** Returns the members that raise their epochs now; none if all is done that can be done. */
     private static List<Member> turn(long floor, Situation situation) {
         // A takeover picks the epoch after the highest that its replica has heard of.
         List<Member> heirs = situation.shards().values().stream()
                 .flatMap(shard -> Succession.followers(shard, situation).stream())
                 .toList();
-        List<Member> low =
-                owners(situation).stream().filter(owner -> epoch(owner) < floor).toList();
+        List<Member> low = owners(situation).stream()
+                .filter(owner -> epoch(owner) < floor && !mayEndOnItsVolume(owner, situation))
+                .toList();
         if (low.isEmpty() && heirs.stream().allMatch(heir -> heard(heir) >= floor)) {
             return List.of();
         }

@@ -39,6 +39,15 @@ class StandaloneRecoveryTest {
     }
 
     @Test
+    void anHeirsVolumeThatWasWrittenLastCountsOnlyWithoutAnEndpointSlice() {
+        world.note(replica, VolumeNotes.Standing.HEIR);
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+
+        world.routed = Optional.empty();
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+    }
+
+    @Test
     void theServerOnThePrimarysVolumeIsPromotedInANewTerm() {
         Plan first = world.step();
         assertThat(startedVolumes(first)).containsExactly(volumeOf(primary));

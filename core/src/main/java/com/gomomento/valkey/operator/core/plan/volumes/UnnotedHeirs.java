@@ -20,7 +20,8 @@ final class UnnotedHeirs {
 
     /** Returns such a volume if it was written after {@code best} and there is a sign of a promotion, and otherwise {@code best}. */
     static Candidate orElse(Candidate best, List<Candidate> candidates, Skips skips, Situation situation) {
-        if (situation.spec().reach().isStandalone()) {
+        // The EndpointSlice knows better, unless it has gone with an earlier cluster.
+        if (situation.spec().reach().isStandalone() && LastRoute.term(situation).isPresent()) {
             return best;
         }
         return candidates.stream()

@@ -7,6 +7,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -29,6 +30,46 @@ class NewestVolumeTest {
     private final Scene scene = world.scene;
     private final SceneNode primary = scene.node(0, 0);
     private final SceneNode replica = scene.node(0, 1);
+
+    @Test
+    void aDeletedPrimaryGetsNoEpochThatWouldRankItsVolumeAboveThoseBeyondACut() {
+        List.of(scene.node(1, 0), scene.node(2, 0)).forEach(lost -> lost.frozen().terminating = true);
+        replica.frozen().ready = false;
+        scene.node(1, 1).epoch = scene.nextEpoch();
+        primary.clusterOk = false;
+        assertThat(bumped()).contains(primary.name);
+
+        primary.terminating = true;
+        primary.deadline = scene.now;
+        assertThat(bumped()).doesNotContain(primary.name);
+    }
+
+    private List<NodeName> bumped() {
+        return VolumeScene.only(ValkeyAction.BumpEpoch.class, world.step()).stream()
+                .map(ValkeyAction.BumpEpoch::node)
+                .toList();
+    }
+
+    @Test
+    void aFormerPrimaryThatHasNotCopiedItsDeadSuccessorTakesOverOnlyIfThatVolumeIsSkipped() {
+        replica.copied = false;
+        replica.linkUp = false;
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(60);
+        assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).isEmpty();
+        assertThat(VolumeScene.deletedPods(plan)).contains(replica.name);
+
+        world.away(primary);
+        plan = world.step();
+        assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).isEmpty();
+        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
+
+        world.skip(primary);
+        plan = world.step();
+        assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).hasSize(1);
+        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
+    }
 
     @Test
     void aReplicaThatFollowsAnotherShardIsNoLiveCopy() {

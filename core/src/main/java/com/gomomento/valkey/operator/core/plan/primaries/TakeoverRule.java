@@ -58,7 +58,10 @@ public final class TakeoverRule implements Rule {
         }
         for (Shard shard : situation.shards().values()) {
             boolean elsewhere = !situation.missing().servedUnseen(shard).isEmpty();
-            if (shard.owner().isPresent() || shard.lead().isPresent() || elsewhere) {
+            if (shard.owner().isPresent()
+                    || shard.lead().isPresent()
+                    || elsewhere
+                    || draft.volumes().recovers(shard.id())) {
                 continue;
             }
             List<Member> followers = Succession.followers(shard, situation);

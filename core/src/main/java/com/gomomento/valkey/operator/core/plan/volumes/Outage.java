@@ -1,8 +1,11 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.Machine;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -55,7 +58,7 @@ record Outage(
                 .forEach((id, volumes) -> {
                     Optional<Shard> shard =
                             Optional.ofNullable(situation.shards().get(id));
-                    if (shard.filter(known -> hasLiveCopy(known, volumes, situation))
+                    if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation))
                             .isEmpty()) {
                         List<Member> members = shard.map(Shard::members).orElse(List.of());
                         List<Candidate> candidates = volumes.stream()
@@ -91,16 +94,17 @@ record Outage(
         return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;
     }
 
-    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, Situation situation) {
+    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, Skips skips, Situation situation) {
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
-        Predicate<Member> isOfShard = member -> !hasOtherSlots(member, noted, situation);
-        return Succession.followers(shard, situation).stream().anyMatch(isOfShard)
+        Predicate<Member> counts =
+                member -> !hasOtherSlots(member, noted, situation) && !isBehindAVolume(member, skips, situation);
+        return Succession.followers(shard, situation).stream().anyMatch(counts)
                 || MisplacedPrimaries.lead(shard, situation)
                 || shard.members().stream().anyMatch(situation.missing()::reachedByPeers)
                 || shard.live().stream()
-                        .anyMatch(member -> ((member.ownsSlots() || member.holdsCopy()) && isOfShard.test(member))
+                        .anyMatch(member -> ((member.ownsSlots() || member.holdsCopy()) && counts.test(member))
                                 || !member.self().orElseThrow().openSlots().isEmpty()
                                 || (member.start().isPresent() && !isStarting(member, situation)));
     }
@@ -109,6 +113,26 @@ record Outage(
     private static boolean hasOtherSlots(Member member, SlotSet noted, Situation situation) {
         SlotSet copied = member.follows().map(situation::believedSlots).orElse(member.slots());
         return !noted.isEmpty() && !copied.isEmpty() && !copied.intersects(noted);
+    }
+
+    /**
+     * True if a replica has never been in sync with its dead primary, whose volume has the data. Such a replica was a primary itself, and
+     * may have been cut off for hours. It takes over only if the user skips that volume.
+     */
+    private static boolean isBehindAVolume(Member replica, Skips skips, Situation situation) {
+        Optional<NodeId> dead =
+                replica.follows().filter(id -> situation.standing(id).isEmpty());
+        return dead.isPresent()
+                && replica.answer()
+                        .flatMap(Reachable::replication)
+                        .filter(ReplicaLink::copied)
+                        .isEmpty()
+                && situation.cluster().volumes().own().stream()
+                        .filter(volume ->
+                                VolumeNotes.position(volume).map(Position::id).equals(dead))
+                        .anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                                && !volume.terminating()
+                                && !skips.has(volume));
     }
 
     /** True if a member was put on an old volume, and the operator has not let it join the cluster yet. */

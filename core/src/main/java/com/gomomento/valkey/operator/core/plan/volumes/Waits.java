@@ -1,10 +1,12 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +39,8 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
     private boolean isInTheWay(Member member) {
         return member.live()
                 ? member.follows()
-                        .filter(id -> situation.standing(id).isEmpty() && !member.holdsCopy())
+                        .filter(id ->
+                                situation.standing(id).isEmpty() && (!member.holdsCopy() || startsFromVolumeOf(id)))
                         .isPresent()
                 : !member.ended()
                         && member.pod().isPresent()
@@ -47,6 +50,15 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
                                 .of(member)
                                 .filter(skips::has)
                                 .isPresent();
+    }
+
+    /** True if that primary's volume has been read, and has all its data. A replica with older data is then no longer needed. */
+    private boolean startsFromVolumeOf(NodeId primary) {
+        return outage.best()
+                .filter(best -> best.state().equals(Optional.of(Reading.State.COMPLETE)))
+                .flatMap(Candidate::position)
+                .filter(position -> position.id().equals(primary))
+                .isPresent();
     }
 
     private boolean forAnAnswer() {

@@ -29,7 +29,8 @@ final class Balance {
         // not the workload.
         long reported = of(primaries, server -> server.slotSizes().bytes(server.ownSlots()))
                 .getSum();
-        return byMemory || (used.getMax() >= MUCH_DATA && spread <= 1 + reported / SLOT_BYTES);
+        // One shard may have had all the data when the operator began to weigh it.
+        return byMemory || (used.getSum() >= MUCH_DATA && spread <= 1 + reported / SLOT_BYTES);
     }
 
     private static LongSummaryStatistics of(Collection<Roster.Instance> primaries, ToLongFunction<Server> figure) {

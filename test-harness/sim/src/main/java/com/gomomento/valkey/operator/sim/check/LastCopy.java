@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * S3: an operator never destroys the last copy of data. An acknowledged write is safe once two processes have it, or
@@ -27,12 +28,19 @@ public final class LastCopy extends Invariant {
     private final Map<String, TreeMap<Long, Kept>> byCluster = new TreeMap<>();
     private final Map<String, Long> lastDeathMillis = new TreeMap<>();
 
+    private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
+
     /** Two versions of one key: the newest that was acknowledged to a client, and the newest that must survive. */
     private record Kept(long acknowledged, long safe) {}
 
     /** Starts without any writes. */
     public LastCopy(Truth truth) {
         super("S3 Last copy", truth);
+    }
+
+    /** Leaves to S29 the replicas that are behind a volume. */
+    public void allowFor(SyncedWrites volumes) {
+        isBehindAVolume = volumes::isBehindAVolume;
     }
 
     /** A client got the acknowledgement that a key was written. */
@@ -124,6 +132,7 @@ public final class LastCopy extends Invariant {
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         deleted(verb, before)
+                .filter(isBehindAVolume.negate())
                 .ifPresent(process ->
                         checkOthersHave(process, "deletes pod " + before.key().name()));
     }

@@ -102,6 +102,16 @@ public final class SyncedWrites {
                 .toList();
     }
 
+    /** True for a replica that has never been in sync with its primary, while an unused volume of its shard is complete. */
+    boolean isBehindAVolume(Roster.Instance replica) {
+        return replica.server().report().self().primary().isPresent()
+                && !replica.server().hasCopy()
+                && claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()
+                        .filter(claim -> claim.claim().shard().equals(replica.shard()))
+                        .flatMap(claim -> disk(claim).stream())
+                        .anyMatch(disk -> !disk.isMounted() && disk.isUpToDate());
+    }
+
     boolean wantsVolumes(String cluster) {
         return truth.clusters().stream()
                 .noneMatch(there -> there.key().name().equals(cluster)

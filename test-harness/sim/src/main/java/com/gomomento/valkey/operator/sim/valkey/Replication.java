@@ -202,7 +202,7 @@ final class Replication {
         demoted = state == State.NONE
                 && !fullCopy
                 && network.at(ip)
-                        .filter(next -> next.replication().canContinue(this) || hasOnlyCopied(next.replication()))
+                        .filter(next -> next.replication().canContinue(this))
                         .isPresent();
         host = ip;
         disconnect();
@@ -211,11 +211,6 @@ final class Replication {
         }
         boolean atOnce = server.release().compareTo(ValkeyNetwork.V9_1) >= 0;
         retryAt = network.now() + (atOnce ? 0 : network.dice().below((int) RETRY_MILLIS));
-    }
-
-    /** True for a replica of this primary that somebody has promoted, and that has taken no write since. */
-    private boolean hasOnlyCopied(Replication primary) {
-        return olderHistory != NO_HISTORY && olderHistory == primary.history && offset == olderUntil;
     }
 
     /** Breaks the link. The replica connects again as soon as it can. */

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,18 @@ class StartSlotsTest {
     private final SceneNode replica = scene.node(0, 1);
     private final SceneNode second = scene.node(1, 0);
     private final SceneNode third = scene.node(2, 0);
+
+    @Test
+    void theBlankVolumeOfANewServerDoesNotHideTheSlotsOfItsShard() {
+        VolumeScene cut = new VolumeScene(2, 1);
+        SceneNode newcomer = cut.scene.node(0, 1);
+        cut.kill(cut.scene.nodes);
+        cut.change(newcomer, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
+        cut.read(newcomer, Reading.State.BLANK);
+        cut.reread(newcomer, files -> files.stoodAt(Role.PRIMARY, 9, SlotSet.EMPTY));
+
+        assertThat(VolumeScene.starts(cut.step()).getLast().foreign()).isEqualTo(cut.scene.node(0, 0).slots);
+    }
 
     @Test
     void aSlotThatTheGiverHasLetGoBelongsToTheTakerWhichHadNotWrittenThatDown() {

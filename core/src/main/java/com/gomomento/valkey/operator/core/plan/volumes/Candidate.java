@@ -58,6 +58,11 @@ record Candidate(Volume volume, Optional<Reading> reading, Optional<Position> po
                         .isPresent();
     }
 
+    /** True if it was read, and never had data. */
+    boolean isBlank() {
+        return state().equals(Optional.of(Reading.State.BLANK));
+    }
+
     /** True if a server can start on it, and gets data. */
     boolean isUsable() {
         return state().filter(state -> state == Reading.State.COMPLETE || state == Reading.State.OUTDATED)

@@ -175,7 +175,9 @@ record Outage(
         return starting.flatMap(Member::start)
                 .map(Start::position)
                 .or(() -> own.stream()
-                        .filter(candidate -> !candidate.slots().isEmpty() || candidate.led())
+                        // A new server is a primary without slots, too, and its epoch rises when it collides with
+                        // another's.
+                        .filter(candidate -> !candidate.slots().isEmpty() || (candidate.led() && !candidate.isBlank()))
                         .max(Comparator.comparingLong(Candidate::epoch).thenComparing(Candidate::led))
                         .flatMap(Candidate::position));
     }

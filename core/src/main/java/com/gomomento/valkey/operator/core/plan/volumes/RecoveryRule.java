@@ -11,7 +11,6 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -121,8 +120,7 @@ public final class RecoveryRule implements Rule {
                     .forEach(volume ->
                             draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name()));
             outage.candidates().stream()
-                    .filter(candidate ->
-                            outage.best().isEmpty() && candidate.state().equals(Optional.of(Reading.State.BLANK)))
+                    .filter(candidate -> outage.best().isEmpty() && candidate.isBlank())
                     .forEach(blank -> draft.volumes().note(blank.volume(), VolumeNotesRule.BLANK, "true"));
             outage.best().flatMap(best -> starts.of(best, currentEpoch)).ifPresent(start -> {
                 Candidate best = outage.best().orElseThrow();

@@ -27,7 +27,8 @@ final class PodSize {
         // Kubernetes 1.33 can't take memory back.
         boolean keeps = truth.api().resizing() == Resizing.GROWS
                 && asked.memoryBytes() > own.memoryBytes()
-                && asked.cpuMillis() == own.cpuMillis();
+                && asked.cpuMillis() == own.cpuMillis()
+                && (inForce.equals(asked) || pod.pod().state().delay().isPresent());
         if (!keeps && !(asked.equals(own) && inForce.equals(own))) {
             return Optional.of("pod " + pod.key().name() + " has " + inForce + " and asks for " + asked
                     + ", but should have " + own);

@@ -69,8 +69,11 @@ public final class TakeoverEvidence extends Invariant {
                     && truth().network().reaches(taker.server(), other.server())
                     && truth().podStays(other)
                     && other.server().report().self().primary().equals(Optional.of(failover.primary()));
+            // A primary's pings raise the offset, too.
             check(
-                    !sibling || other.server().offset() <= taker.server().offset(),
+                    !sibling
+                            || other.server().offset() <= taker.server().offset()
+                            || other.server().keys().equals(taker.server().keys()),
                     taker + " is told to take over, but " + other + " has more data");
         }
     }

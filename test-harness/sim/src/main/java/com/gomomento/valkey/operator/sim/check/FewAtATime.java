@@ -40,6 +40,7 @@ public final class FewAtATime extends Invariant {
         List<Stored> others = truth().clusters().stream()
                 .filter(other -> !other.uid().equals(after.uid()) && !other.terminating())
                 .filter(other -> other.cluster().spec().config().equals(cluster.configRef()))
+                .filter(other -> !isInAnotherRollout(other, after))
                 .toList();
         List<Stored> updating = others.stream()
                 .filter(other -> phase(other)
@@ -60,6 +61,21 @@ public final class FewAtATime extends Invariant {
                     others.stream().noneMatch(other -> phase(other).equals(Optional.of(Phase.FAILED))),
                     cluster.key() + " begins although another cluster has failed");
         }
+    }
+
+    /** Each ValkeyImage has a rollout of its own, and clusters of one ValkeyConfig may be at different images. */
+    private static boolean isInAnotherRollout(Stored other, Stored beginning) {
+        return changes(beginning).stream()
+                .allMatch(change ->
+                        change.startsWith("ValkeyImage/") && !changes(other).contains(change));
+    }
+
+    private static List<String> changes(Stored cluster) {
+        return cluster.cluster()
+                .status()
+                .flatMap(status -> status.details().config())
+                .map(AppliedConfig::changes)
+                .orElse(List.of());
     }
 
     /** Returns the phase of a cluster that has a place in a rollout. */

@@ -296,7 +296,9 @@ final class Replication {
     private void beginCopy(long mine) {
         if (mine == attempt && source.isPresent() && network.reaches(server, source.get())) {
             state = State.SYNCING;
+            // A primary looks at the delay only when it has no child process.
             if (network.now() - askedAt < source.get().copyDelayMillis()
+                    || source.get().memory().copiesTo().isPresent()
                     || source.get().sendsSnapshot()) {
                 network.after(ValkeyNetwork.ROUND_MILLIS, () -> beginCopy(mine));
                 return;

@@ -33,6 +33,25 @@ class RecoveryTest {
     private final SceneNode replica = scene.node(0, 1);
 
     @Test
+    void aReplicaThatWasInSyncTakesOverBeforeAnOutvotedPrimaryWithAHigherOffset() {
+        Scene single = Scene.active(1, 2);
+        single.node(0, 0).died("Error", 137, "");
+        SceneNode synced = single.node(0, 1);
+        SceneNode outvoted = single.node(0, 2);
+        synced.linkUp = false;
+        synced.offset = 1_000;
+        outvoted.linkUp = false;
+        outvoted.copied = false;
+        outvoted.offset = 2_000;
+        assertThat(Plans.only(single.plan(), ValkeyAction.Failover.class).node())
+                .isEqualTo(synced.name);
+
+        synced.downSeconds = 3_600;
+        assertThat(Plans.only(single.plan(), ValkeyAction.Failover.class).node())
+                .isEqualTo(outvoted.name);
+    }
+
+    @Test
     void noVolumeStartsBesideALiveReplica() {
         world.kill(List.of(primary));
 

@@ -166,9 +166,8 @@ public final class KubernetesActions {
 
     /**
      * Uses a merge patch. Server-side apply would remove every label and annotation that an earlier apply set and this
-     * one doesn't name.
+     * one doesn't name. With a version, a pod that has changed since stays as it is.
      */
-    /** With a version, a pod that has changed since stays as it is. */
     public ActionResult markPod(ClusterDeclaration owner, MarkPod pod, Optional<String> version) {
         ObjectName name = Names.member(owner.key(), pod.name());
         if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {

@@ -100,7 +100,13 @@ public final class TakeoverRule implements Rule {
     }
 
     private static void decide(Shard shard, List<Member> followers, Situation situation, Draft draft) {
-        Member best = followers.stream().max(BY_DATA).orElseThrow();
+        // A primary that was outvoted has an offset of another history. The engine would not elect it either.
+        Member best = followers.stream()
+                .max(Comparator.comparing(
+                                (Member member) -> hasOwnHistory(member, followers, situation),
+                                Comparator.reverseOrder())
+                        .thenComparing(BY_DATA))
+                .orElseThrow();
         NodeId primary = best.follows().orElseThrow();
         boolean misled = followers.stream().anyMatch(member -> misled(member, situation));
         boolean forbidden = ServerConfig.forbidsElections(situation.spec());
@@ -161,6 +167,17 @@ public final class TakeoverRule implements Rule {
             draft.act(new ValkeyAction.Failover(
                     best.name(), best.liveId(), primary, ValkeyAction.Failover.Mode.TAKEOVER));
         }
+    }
+
+    /** True for a former primary that has never been in sync, beside a replica that was so until lately. */
+    private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
+        return !situation.spec().reach().isStandalone()
+                && !hasCopied(member)
+                && followers.stream().anyMatch(other -> hasCopied(other) && !stale(other, situation));
+    }
+
+    private static boolean hasCopied(Member member) {
+        return member.answer().orElseThrow().replication().orElseThrow().copied();
     }
 
     /**

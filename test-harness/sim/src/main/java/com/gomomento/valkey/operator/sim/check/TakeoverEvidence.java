@@ -69,6 +69,8 @@ public final class TakeoverEvidence extends Invariant {
                     && truth().network().reaches(taker.server(), other.server())
                     && truth().podStays(other)
                     && other.server().report().self().primary().equals(Optional.of(failover.primary()));
+            // The offset of a former primary that has never been in sync may be of another history.
+            sibling &= other.server().hasCopy() || !taker.server().hasCopy();
             // A primary's pings raise the offset, too.
             check(
                     !sibling

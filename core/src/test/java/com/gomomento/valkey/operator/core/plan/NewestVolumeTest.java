@@ -301,6 +301,20 @@ class NewestVolumeTest {
         assertThat(said(plan)).contains("waits for volume " + volumeOf(primary));
     }
 
+    @Test
+    void aVolumeThatHasLedAnotherShardDoesNotStartAfterThatShardHasANewPrimary() {
+        SceneNode other = scene.node(2, 0);
+        other.epoch = 10;
+        scene.node(2, 1).epoch = 10;
+        world.kill(scene.nodes);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, other.slots));
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).contains(volumeOf(primary)).doesNotContain(volumeOf(replica));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"9, true", "3, false"})
     void aPromotedReplicaWithOtherSlotsCountsUnlessAnotherShardHasTheSameSlotsAndEpoch(long epoch, boolean sameSlots) {

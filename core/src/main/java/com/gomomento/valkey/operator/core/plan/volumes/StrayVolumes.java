@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 
@@ -14,7 +15,7 @@ final class StrayVolumes {
     /** Returns a shard's candidates without the strays; all of them if no other can be started. */
     static List<Candidate> without(List<Candidate> candidates, Situation situation) {
         List<Candidate> own = candidates.stream()
-                .filter(candidate -> !(differs(candidate, candidates) && hasTwin(candidate, situation)))
+                .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
     }
@@ -28,12 +29,19 @@ final class StrayVolumes {
                                 && !mate.slots().intersects(candidate.slots()));
     }
 
-    /** True if a volume of another shard has the same slots under the same epoch, and so had the same primary. */
-    private static boolean hasTwin(Candidate candidate, Situation situation) {
-        return situation.cluster().volumes().own().stream()
+    /** True if a volume of another shard had the same primary as this one, or other shards have had all its slots since. */
+    private static boolean belongsToOthers(Candidate candidate, Situation situation) {
+        List<Candidate> others = situation.cluster().volumes().own().stream()
                 .filter(volume -> !volume.shard().equals(candidate.volume().shard()))
                 .map(volume -> Candidate.of(volume, situation))
-                .anyMatch(other ->
-                        other.epoch() == candidate.epoch() && other.slots().equals(candidate.slots()));
+                .toList();
+        SlotSet later = SlotSet.union(others.stream()
+                .filter(other -> other.epoch() > candidate.epoch())
+                .map(Candidate::slots)
+                .toList());
+        return later.containsAll(candidate.slots())
+                || others.stream()
+                        .anyMatch(other -> other.epoch() == candidate.epoch()
+                                && other.slots().equals(candidate.slots()));
     }
 }

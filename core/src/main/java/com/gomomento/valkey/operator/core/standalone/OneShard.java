@@ -125,9 +125,10 @@ public final class OneShard {
     private NodeReport.ReplicaLink link(StandaloneServer server, NodeId primary) {
         Optional<NodeReport.ReplicaLink> own = server.answer().link();
         boolean asItIs = server.follows(primary) && server.obeys();
+        // Nobody knows since when a replica that was promoted by hand has missed writes.
+        OptionalLong down = own.isEmpty() ? OptionalLong.empty() : OptionalLong.of(0);
         return own.filter(link -> asItIs || !link.up())
-                .orElseGet(
-                        () -> new NodeReport.ReplicaLink(false, false, OptionalLong.of(0), lineage.address(primary)));
+                .orElseGet(() -> new NodeReport.ReplicaLink(false, false, down, lineage.address(primary)));
     }
 
     private static MemberBelief owner(Term term, String ip, boolean alive) {

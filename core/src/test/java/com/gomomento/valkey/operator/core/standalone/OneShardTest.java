@@ -177,6 +177,16 @@ class OneShardTest extends StandaloneFixture {
     }
 
     @Test
+    void aReplicaThatWasPromotedByHandIsNotInSyncWithItsDeadPrimary() {
+        healthy(1);
+        second.link = Optional.empty();
+        first.ended();
+
+        assertThat(report(second).self().primary()).contains(first.id());
+        assertThat(report(second).replication().orElseThrow().copied()).isFalse();
+    }
+
+    @Test
     void aReplicaThatNeverReachedTheLastPrimaryIsNoHeirBesideOneThatDid() {
         first.ended();
         second.toldToFollow(first, 2, 1).at(900);

@@ -112,6 +112,28 @@ class OutsideClientsTest {
         assertThat(writtenPorts()).isEmpty();
     }
 
+    @Test
+    void theFirstPortIsNotAnnouncedWhileASilentPrimaryMaySendClientsToAddresses() {
+        scene = Scene.active(2, 0);
+        SceneNode node = scene.node(0, 0);
+        ports.put(1, node);
+        node.tells.putAll(Map.of(Announcement.TYPE, "hostname", Announcement.PORT, "0"));
+        scene.node(1, 0).tells.put(Announcement.TYPE, "hostname");
+        assertThat(announcedPorts()).containsExactly("32001");
+
+        scene.node(1, 0).answers = false;
+        assertThat(announcedPorts()).isEmpty();
+
+        node.tells.put(Announcement.PORT, "32002");
+        assertThat(announcedPorts()).containsExactly("32001");
+    }
+
+    private List<String> announcedPorts() {
+        return Plans.actions(plan(), ValkeyAction.SetDirectives.class).stream()
+                .flatMap(set -> Stream.ofNullable(set.changes().get(Announcement.PORT)))
+                .toList();
+    }
+
     private List<String> writtenPorts() {
         return Plans.actions(plan(), ClientAction.Write.class).stream()
                 .flatMap(write -> write.object() instanceof ClientObject.EndpointSlice slice

@@ -91,8 +91,7 @@ public final class AnnounceRule implements Rule {
 
     private static Function<Member, Map<String, String>> outside(ClientObject.Service service, Situation situation) {
         Map<NodeName, Integer> ports = new PodPorts(situation).inForce(service);
-        boolean allUseNames = situation.live().stream()
-                .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
+        boolean allUseNames = allUseNames(situation);
         return member -> Optional.ofNullable(ports.get(member.name()))
                 .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))
                 .map(port -> Map.of(
@@ -103,6 +102,21 @@ public final class AnnounceRule implements Rule {
                         portDirective(situation),
                         port.toString()))
                 .orElse(Map.of(Announcement.TYPE, BY_NAME));
+    }
+
+    /** A silent primary may have missed the change to names. Once a port is announced, new pods don't wait for such a primary. */
+    private static boolean allUseNames(Situation situation) {
+        boolean begun = situation.live().stream()
+                .anyMatch(member -> !told(member)
+                        .getOrDefault(portDirective(situation), "0")
+                        .equals("0"));
+        boolean silentPrimary = situation.members().values().stream()
+                .filter(Member::silent)
+                .flatMap(member -> member.nodeId().stream())
+                .anyMatch(id -> !situation.believedSlots(id).isEmpty());
+        return (begun || !silentPrimary)
+                && situation.live().stream()
+                        .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
     }
 
     private static Function<Member, Map<String, String>> inside(Situation situation) {

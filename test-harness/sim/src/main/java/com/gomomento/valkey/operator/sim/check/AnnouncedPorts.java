@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * S25: a server begins to announce an outside port only while all members send clients to names, because the port does not work with a
- * pod's address. A server that does not know the announcer sends no client to it. Only a single operator is checked: two may have different specs for a moment.
+ * pod's address. A server that does not know the announcer sends no client to it, and no operator may have seen one that has just started on a volume. Only a single operator is checked: two may have different specs for a moment.
  */
 final class AnnouncedPorts extends Invariant {
     private static final String PORT = "cluster-announce-client-port";
@@ -36,6 +36,8 @@ final class AnnouncedPorts extends Invariant {
                     .find(server.id())
                     .ifPresent(announcer -> truth().roster().existing(announcer.clusterUid()).stream()
                             .filter(other -> other.server().awakeFor(2_000)
+                                    && !(other.server().startedWithin(2_000)
+                                            && other.server().persistence().isPresent())
                                     && truth().podStays(other)
                                     && other.server().view().knows(server.id())
                                     && !truth().network().isCut()

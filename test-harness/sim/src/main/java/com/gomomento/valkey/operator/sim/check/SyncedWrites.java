@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  *   <li>The slot is served by a server without a volume, or the spec has no storage.
  *   <li>The user skips or deletes the volume, or lets Kubernetes delete it with the cluster.
  * </ol>
+ *
+ * <p>A server of a deleted cluster adds nothing if it was promoted only after the deletion, or if a new cluster has begun without storage.
  */
 public final class SyncedWrites {
 
@@ -76,6 +78,9 @@ public final class SyncedWrites {
 
     /** The UIDs of pods that were deleted while their primaries ran behind a cut. */
     private final Set<String> givenUp = new TreeSet<>();
+
+    /** The UIDs of pods of deleted clusters whose writes are not owed. */
+    private final Set<String> unowed = new TreeSet<>();
 
     /** Follows the world that {@code truth} and {@code volumes} show. */
     public SyncedWrites(Truth truth, PersistentVolumes volumes) {
@@ -155,7 +160,11 @@ public final class SyncedWrites {
                 reigns.remove(primary.podUid());
                 reigns.add(primary.podUid());
             }
-            if (successions > Objects.requireNonNullElse(before, 0)) {
+            boolean promoted = successions > Objects.requireNonNullElse(before, 0);
+            if (truth.cluster(primary.clusterUid()).isEmpty() && (promoted || !wantsVolumes(cluster))) {
+                unowed.add(primary.podUid());
+            }
+            if (promoted) {
                 keys.values().stream().filter(debt -> concerns(debt, primary)).forEach(debt -> succeed(debt, primary));
             }
         }
@@ -269,7 +278,10 @@ public final class SyncedWrites {
                                         > debt.owners.getLast().server().configEpoch()));
     }
 
-    private static void raise(Debt debt, Roster.Instance primary) {
+    private void raise(Debt debt, Roster.Instance primary) {
+        if (unowed.contains(primary.podUid())) {
+            return;
+        }
         Optional<Disk> disk = diskOf(primary);
         if (disk.isEmpty() && primary.server().keys().getOrDefault(debt.name, 0L) >= debt.version) {
             debt.cancel();

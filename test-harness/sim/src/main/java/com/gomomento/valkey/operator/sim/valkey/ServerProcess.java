@@ -15,6 +15,7 @@ public abstract sealed class ServerProcess permits AdministeredServer {
     private final String hostname;
     private final ServerVersion release;
     private final LongSupplier clock;
+    private final long startedAt;
 
     private Configuration configuration = new Configuration(new TreeMap<>());
     private Optional<SecretText> operatorPassword = Optional.empty();
@@ -30,6 +31,7 @@ public abstract sealed class ServerProcess permits AdministeredServer {
         this.hostname = hostname;
         this.release = release;
         this.clock = clock;
+        this.startedAt = clock.getAsLong();
     }
 
     /** Returns the address of the server. */
@@ -70,6 +72,11 @@ public abstract sealed class ServerProcess permits AdministeredServer {
     /** True if the process answers and was never frozen in the last {@code millis}. */
     public boolean awakeFor(long millis) {
         return answers() && clock.getAsLong() - wokeAt > millis;
+    }
+
+    /** True if the process has started in the last {@code millis}. */
+    public boolean startedWithin(long millis) {
+        return clock.getAsLong() - startedAt <= millis;
     }
 
     // Configuration

@@ -70,12 +70,12 @@ class HandoverTest {
         SceneNode fresh = scene.add(0, 0).joinedUnder(primary);
         assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
 
-        fresh.delusions.put(voter.id, Optional.of(withoutLink(voter)));
+        fresh.delusions.put(voter.id, Optional.of(ChangedBelief.withoutLink(voter.line())));
         assertThat(actions(scene.plan(), Failover.class)).isEmpty();
         assertThat(scene.plan().status().message()).contains("once " + fresh.name + " has a link to most primaries");
 
         fresh.delusions.clear();
-        voter.delusions.put(fresh.id, Optional.of(withoutLink(fresh)));
+        voter.delusions.put(fresh.id, Optional.of(ChangedBelief.withoutLink(fresh.line())));
         assertThat(actions(scene.plan(), Failover.class)).isEmpty();
 
         voter.delusions.clear();
@@ -90,7 +90,9 @@ class HandoverTest {
         SceneNode primary = scene.node(0, 0);
         primary.template = Optional.of("00000000000000aa");
         SceneNode fresh = scene.add(0, 0).joinedUnder(primary);
-        fresh.delusions.put(scene.node(1, 0).id, Optional.of(withoutLink(scene.node(1, 0))));
+        fresh.delusions.put(
+                scene.node(1, 0).id,
+                Optional.of(ChangedBelief.withoutLink(scene.node(1, 0).line())));
         assertThat(only(scene.plan(), Failover.class).node()).isEqualTo(fresh.name);
     }
 
@@ -108,22 +110,6 @@ class HandoverTest {
         assertThat(only(scene.plan(), Failover.class).node())
                 .as("the old pod has no protection either")
                 .isEqualTo(fresh.name);
-    }
-
-    private static MemberBelief withoutLink(SceneNode node) {
-        MemberBelief line = node.line();
-        return new MemberBelief(
-                line.id(),
-                line.ip(),
-                line.hostname(),
-                line.role(),
-                line.primary(),
-                line.health(),
-                false,
-                false,
-                line.epoch(),
-                line.slots(),
-                line.openSlots());
     }
 
     /** Found by the simulator: the second replica had received more data by then. */

@@ -74,7 +74,8 @@ class OrphanedSlotsTest {
     void whereEachHoldsAnotherForTheOwnerOneIsToldThatNobodyIs() {
         SceneNode other = scene.node(0, 0);
         MemberBelief line = other.line();
-        former.delusions.put(other.id, Optional.of(withSlots(line, line.slots().plus(few))));
+        former.delusions.put(
+                other.id, Optional.of(ChangedBelief.withSlots(line, line.slots().plus(few))));
         everybodyBut(former);
         scene.planAndRemember();
         scene.now = Scene.NOW.plusSeconds(20);
@@ -88,21 +89,7 @@ class OrphanedSlotsTest {
         scene.nodes.stream()
                 .filter(node -> node != wise)
                 .forEach(node -> node.delusions.put(
-                        former.id, Optional.of(withSlots(line, line.slots().plus(few)))));
-    }
-
-    private static MemberBelief withSlots(MemberBelief line, SlotSet slots) {
-        return new MemberBelief(
-                line.id(),
-                line.ip(),
-                line.hostname(),
-                line.role(),
-                line.primary(),
-                line.health(),
-                line.handshake(),
-                line.linkUp(),
-                line.epoch(),
-                slots,
-                line.openSlots());
+                        former.id,
+                        Optional.of(ChangedBelief.withSlots(line, line.slots().plus(few)))));
     }
 }

@@ -167,19 +167,7 @@ class OutsideClientsTest {
                 name,
                 Announcement.PORT,
                 Integer.toString(FIRST_PORT + number)));
-        MemberBelief line = node.line();
-        MemberBelief named = new MemberBelief(
-                line.id(),
-                line.ip(),
-                Optional.of(name),
-                line.role(),
-                line.primary(),
-                line.health(),
-                false,
-                true,
-                line.epoch(),
-                line.slots(),
-                List.of());
+        MemberBelief named = ChangedBelief.withHostname(node.line(), name);
         scene.nodes.forEach(other -> other.delusions.put(node.id, Optional.of(named)));
     }
 

@@ -133,20 +133,6 @@ final class Plans {
 
     /** A live server says that it moves these slots key by key. */
     static void open(SceneNode node, OpenSlot... slots) {
-        MemberBelief line = node.line();
-        node.delusions.put(
-                node.id,
-                Optional.of(new MemberBelief(
-                        line.id(),
-                        line.ip(),
-                        line.hostname(),
-                        line.role(),
-                        line.primary(),
-                        line.health(),
-                        false,
-                        true,
-                        line.epoch(),
-                        line.slots(),
-                        List.of(slots))));
+        node.delusions.put(node.id, Optional.of(ChangedBelief.withOpenSlots(node.line(), List.of(slots))));
     }
 }

@@ -89,18 +89,7 @@ final class Story {
     }
 
     private void loseTouch(SceneNode node, MemberBelief before) {
-        MemberBelief unlinked = new MemberBelief(
-                before.id(),
-                before.ip(),
-                before.hostname(),
-                before.role(),
-                before.primary(),
-                before.health(),
-                before.handshake(),
-                false,
-                before.epoch(),
-                before.slots(),
-                before.openSlots());
+        MemberBelief unlinked = ChangedBelief.withoutLink(before);
         for (SceneNode other : scene.nodes) {
             other.delusions.put(node.id, Optional.of(unlinked));
             other.linkUp &= other.follows.filter(node::equals).isEmpty();

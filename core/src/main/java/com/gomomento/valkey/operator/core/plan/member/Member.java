@@ -309,6 +309,13 @@ public record Member(
                 .isPresent();
     }
 
+    /** True for a replica that has been in sync. A former primary has not, until it has copied its successor. */
+    public boolean wasInSync() {
+        return answer.flatMap(Reachable::replication)
+                .filter(NodeReport.ReplicaLink::copied)
+                .isPresent();
+    }
+
     /** True if the replica lost the link to its primary less than 10 s ago. It may still be finding a new primary. */
     public boolean isFindingPrimary() {
         return secondsWithoutLink().filter(seconds -> seconds < FINDING_SECONDS).isPresent();

@@ -79,8 +79,7 @@ public final class OutdatedPendingPodRule implements Rule {
         boolean mute = pod.createdAt().plus(PATIENCE).isBefore(situation.now())
                 && shard.owner().filter(Member::serves).isPresent()
                 && Removal.unused(member, situation);
-        // Clocks may differ, and a wrong clock must not delay anything.
-        if (pending && Duration.between(pod.createdAt(), situation.now()).abs().compareTo(SEEN_BY_ALL) < 0) {
+        if (pending && situation.isRecent(pod.createdAt(), SEEN_BY_ALL)) {
             draft.wakeWithin(SEEN_BY_ALL);
         } else if (pending || mute) {
             draft.because(

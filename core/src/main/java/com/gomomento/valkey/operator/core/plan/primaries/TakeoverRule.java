@@ -172,12 +172,8 @@ public final class TakeoverRule implements Rule {
     /** True for a former primary that has never been in sync, beside a replica that was so until lately. */
     private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
         return !situation.spec().reach().isStandalone()
-                && !hasCopied(member)
-                && followers.stream().anyMatch(other -> hasCopied(other) && !stale(other, situation));
-    }
-
-    private static boolean hasCopied(Member member) {
-        return member.answer().orElseThrow().replication().orElseThrow().copied();
+                && !member.wasInSync()
+                && followers.stream().anyMatch(other -> other.wasInSync() && !stale(other, situation));
     }
 
     /**

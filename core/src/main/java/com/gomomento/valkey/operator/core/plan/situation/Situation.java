@@ -242,6 +242,11 @@ public record Situation(
         return cluster.now();
     }
 
+    /** True if a time that another machine has noted is less than {@code span} away. A clock that is far ahead must not delay anything. */
+    public boolean isRecent(Instant noted, Duration span) {
+        return Duration.between(noted, now()).abs().compareTo(span) < 0;
+    }
+
     public Ledger ledger() {
         return cluster.ledger();
     }

@@ -193,7 +193,7 @@ public final class ClaimRule implements Rule {
                 if (situation.inputs().disposable(member)) {
                     return Optional.of(member.name() + ", which is out of date, has been replaced");
                 }
-                if (starting(member, situation.now())) {
+                if (starting(member, situation)) {
                     return Optional.of(member.name() + " has started");
                 }
                 // The lead is chosen from ValkeyNodes. If some of them are missing, another member would be chosen.
@@ -228,13 +228,12 @@ public final class ClaimRule implements Rule {
      * True if a member may answer at any moment. A plan now and a plan a moment later, maybe by another operator, would choose
      * among different members. Then both choices would claim the slots.
      */
-    private static boolean starting(Member member, Instant now) {
+    private static boolean starting(Member member, Situation situation) {
         return !member.live()
                 && member.pod()
                         .filter(pod -> pod.phase() == PodView.Phase.PENDING
                                 && pod.trouble().isEmpty()
-                                // Clocks may differ, and a wrong clock must not delay anything.
-                                && Duration.between(pod.createdAt(), now).abs().compareTo(USUAL_START) < 0)
+                                && situation.isRecent(pod.createdAt(), USUAL_START))
                         .isPresent();
     }
 

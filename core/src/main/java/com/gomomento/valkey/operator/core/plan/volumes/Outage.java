@@ -4,8 +4,6 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.Machine;
-import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
-import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -123,10 +121,7 @@ record Outage(
         Optional<NodeId> dead =
                 replica.follows().filter(id -> situation.standing(id).isEmpty());
         return dead.isPresent()
-                && replica.answer()
-                        .flatMap(Reachable::replication)
-                        .filter(ReplicaLink::copied)
-                        .isEmpty()
+                && !replica.wasInSync()
                 && situation.cluster().volumes().own().stream()
                         .filter(volume ->
                                 VolumeNotes.position(volume).map(Position::id).equals(dead))

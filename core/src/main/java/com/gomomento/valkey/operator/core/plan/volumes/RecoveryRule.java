@@ -93,13 +93,11 @@ public final class RecoveryRule implements Rule {
                 .flatMap(outage ->
                         outage.candidates().stream().filter(candidate -> isWorthAWait(candidate, outage, situation)))
                 .anyMatch(candidate -> candidate.reading().isEmpty() && !skips.has(candidate.volume()));
-        // Clocks may differ, and a wrong clock must not delay anything.
         return unread
                 && situation.cluster().volumes().readers().values().stream()
                         .map(VolumeReader::createdAt)
                         .min(Comparator.naturalOrder())
-                        .filter(begun ->
-                                Duration.between(begun, situation.now()).abs().compareTo(TOGETHER) < 0)
+                        .filter(begun -> situation.isRecent(begun, TOGETHER))
                         .isPresent();
     }
 

@@ -131,10 +131,10 @@ final class StartRoom {
                 .flatMap(candidate -> Made.of(candidate.volume()).stream())
                 .toList();
         if (lacks.stream().anyMatch(lack -> lack.machine().isEmpty())
-                || made.stream().anyMatch(last -> isWithin(KEPT_FREE, last))) {
+                || made.stream().anyMatch(last -> situation.isRecent(last.at(), KEPT_FREE))) {
             draft.volumes().keepRoomFree();
         }
-        boolean calm = empty.isEmpty() && made.stream().noneMatch(last -> isWithin(PATIENCE, last));
+        boolean calm = empty.isEmpty() && made.stream().noneMatch(last -> situation.isRecent(last.at(), PATIENCE));
         for (Lack lack : lacks) {
             if (giveWay(lack, calm)) {
                 return;
@@ -145,7 +145,7 @@ final class StartRoom {
     /** The pod is noted on the volume before it is deleted, so that all operators together remove one pod at a time. */
     private boolean giveWay(Lack lack, boolean calm) {
         List<Member> spare = spare(lack).toList();
-        Optional<Made> last = Made.of(lack.volume()).filter(made -> isWithin(PAUSE, made));
+        Optional<Made> last = Made.of(lack.volume()).filter(made -> situation.isRecent(made.at(), PAUSE));
         Optional<Member> noted = spare.stream()
                 .filter(member -> last.map(Made::podUid).equals(member.pod().map(PodView::uid)))
                 .findFirst();
@@ -264,10 +264,6 @@ final class StartRoom {
 
     private static boolean hasPod(Member member) {
         return !member.lost() && member.pod().filter(pod -> !pod.terminating()).isPresent();
-    }
-
-    private boolean isWithin(Duration time, Made made) {
-        return Duration.between(made.at(), situation.now()).abs().compareTo(time) < 0;
     }
 
     private void remove(Member member, String why) {

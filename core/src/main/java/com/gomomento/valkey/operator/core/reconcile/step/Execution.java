@@ -114,9 +114,7 @@ public final class Execution {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
         List<ValkeyAction> late =
                 new ArrayList<>(FinalCheck.lateClaims(all, observation, context.targets(), context.valkey()));
-        Duration age = Duration.between(plannedAt, context.now());
-        late.addAll(FinalCheck.lateChangesOfRole(all, age));
-        late.addAll(FinalCheck.lateSyncs(all, age));
+        late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
             List<ValkeyAction> commands =

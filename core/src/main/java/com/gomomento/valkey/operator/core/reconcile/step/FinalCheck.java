@@ -176,29 +176,25 @@ public final class FinalCheck {
                 .toList();
     }
 
-    /**
-     * Returns the commands that can wait, if they were decided more than 1 s ago. These let a node copy another one, or let a
-     * live primary hand over.
-     */
-    static List<ValkeyAction> lateChangesOfRole(List<ValkeyAction> commands, Duration age) {
-        return age.compareTo(FRESH) <= 0
-                ? List.of()
-                : commands.stream().filter(FinalCheck::canWait).toList();
-    }
-
-    /** Returns the commands that make a server sync each write, if they were decided more than 5 s ago. */
-    static List<ValkeyAction> lateSyncs(List<ValkeyAction> commands, Duration age) {
+    /** Returns the commands whose evidence is too old after this time. */
+    static List<ValkeyAction> outdated(List<ValkeyAction> commands, Duration age) {
         return commands.stream()
-                .filter(command -> age.compareTo(DISK_NEWS) > 0
-                        && command instanceof ValkeyAction.SetDirectives set
-                        && Storage.Fsync.ALWAYS.directive().equals(set.changes().get(VolumeDirectives.FSYNC)))
+                .filter(command -> longestDelay(command)
+                        .filter(limit -> age.compareTo(limit) > 0)
+                        .isPresent())
                 .toList();
     }
 
-    private static boolean canWait(ValkeyAction command) {
-        return command instanceof ValkeyAction.Replicate
-                || (command instanceof ValkeyAction.Failover failover
-                        && failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER);
+    private static Optional<Duration> longestDelay(ValkeyAction command) {
+        return switch (command) {
+            case ValkeyAction.Replicate _ -> Optional.of(FRESH);
+            case ValkeyAction.Failover failover
+            when failover.mode() != ValkeyAction.Failover.Mode.TAKEOVER -> Optional.of(FRESH);
+            case ValkeyAction.SetDirectives set
+            when Storage.Fsync.ALWAYS.directive().equals(set.changes().get(VolumeDirectives.FSYNC)) ->
+                Optional.of(DISK_NEWS);
+            default -> Optional.empty();
+        };
     }
 
     private static boolean hasPrimary(NodeReport.Reachable node) {

@@ -126,8 +126,8 @@ class FinalCheckTest {
                         new TreeMap<>(Map.of("appendfsync", when))))
                 .toList();
 
-        assertThat(FinalCheck.lateSyncs(commands, Duration.ofSeconds(5))).isEmpty();
-        assertThat(FinalCheck.lateSyncs(commands, Duration.ofSeconds(6))).containsExactly(commands.getFirst());
+        assertThat(FinalCheck.outdated(commands, Duration.ofSeconds(5))).isEmpty();
+        assertThat(FinalCheck.outdated(commands, Duration.ofSeconds(6))).containsExactly(commands.getFirst());
     }
 
     @Test

@@ -139,10 +139,11 @@ tidy_images() {
     done
 }
 
-# maven ARGUMENT...: quiet but for errors, in the JDK that the formatter and the compiler plug-ins need.
+# maven ARGUMENT...: quiet but for errors, in the JDK that the formatter and the compiler plug-ins need. It is ended
+# after two hours, unless the caller lifts that limit with VALKEY_OPERATOR_MAVEN_SECONDS=0.
 maven() {
     (cd "$ROOT" && MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
-        timeout --foreground 7200 mvn -B -ntp "$@" 9>&-)
+        timeout --foreground "${VALKEY_OPERATOR_MAVEN_SECONDS:-7200}" mvn -B -ntp "$@" 9>&-)
 }
 
 # command_release [IMAGE]: finds or installs the tools of deploy/release/release.sh, and runs it. Only installing needs root.

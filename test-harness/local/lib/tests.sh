@@ -217,7 +217,8 @@ test_mutation() {
             die "test mutation: core has no package '$package'; name it as in 'plan.volumes'"
         classes+=",com.gomomento.valkey.operator.core.${package//\//.}.*"
     done
-    maven -P mutation -pl core ${classes:+"-Dmutation.classes=${classes#,}"} test-compile org.pitest:pitest-maven:mutationCoverage
+    VALKEY_OPERATOR_MAVEN_SECONDS=0 maven -P mutation -pl core ${classes:+"-Dmutation.classes=${classes#,}"} \
+        test-compile org.pitest:pitest-maven:mutationCoverage
     say "mutation: the report is $ROOT/core/target/pit-reports/index.html"
 }
 
@@ -244,7 +245,8 @@ test_soak() {
     done
     [ -z "${VALKEY_OPERATOR_SOAK_LIST:-}" ] || [ -z "${VALKEY_OPERATOR_SOAK_SEED:-}${VALKEY_OPERATOR_SOAK_MINUTES:-}" ] ||
         die "test soak: --list runs the listed seeds to their end, so it takes neither --seed nor --minutes"
-    test_named Soak
+    # The list takes longer than Maven's limit, and each wait in a week has a limit of its own.
+    VALKEY_OPERATOR_MAVEN_SECONDS=0 test_named Soak
 }
 
 test_local() {

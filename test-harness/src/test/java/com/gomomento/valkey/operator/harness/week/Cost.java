@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -38,7 +39,11 @@ final class Cost {
         if (from.equals(Instant.MAX)) {
             from = Instant.now().minus(LAG);
         }
-        victims.forEach(pod -> addresses.add(pod.getStatus().getPodIP()));
+        // A pod that is just starting has no address, and has acknowledged nothing.
+        victims.stream()
+                .map(pod -> pod.getStatus().getPodIP())
+                .filter(Objects::nonNull)
+                .forEach(addresses::add);
     }
 
     /** The fault may make this server exit. */
@@ -50,9 +55,14 @@ final class Cost {
     void ends(List<Pod> victims, ValkeyClusterHandle cluster) {
         disturbs(victims);
         victims.forEach(this::mayEnd);
+        // The ValkeyNode of a surplus replica is still Active for a moment after its pod was deleted.
+        List<String> staying = cluster.livePods().stream()
+                .map(pod -> pod.getMetadata().getName())
+                .filter(name -> !pods.contains(name))
+                .toList();
         Set<Integer> kept = cluster.find().stream()
                 .flatMap(view -> view.nodes().stream())
-                .filter(node -> node.lifecycle().equals("Active") && !pods.contains(node.name()))
+                .filter(node -> node.lifecycle().equals("Active") && staying.contains(node.name()))
                 .map(ClusterView.Node::shard)
                 .collect(Collectors.toSet());
         // The operator may be removing the last replica in the same moment.

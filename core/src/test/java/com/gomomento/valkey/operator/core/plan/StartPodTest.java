@@ -96,6 +96,15 @@ class StartPodTest {
     }
 
     @Test
+    void nobodyIsOfferedToGiveUpDataWhileTheLastServerIsYetToBeTried() {
+        KubernetesAction.CreateMember first = world.startDuringUpdate();
+        world.stepAfter(40);
+        world.pods.pend(first, NO_IMAGE);
+
+        assertThat(said(world.stepAfter(1))).contains("starting shard 0").doesNotContain("skip-volumes");
+    }
+
+    @Test
     void aPodThatSomebodyDeletesIsNoFailureOfTheSpec() {
         SceneNode deleted = world.pods.pend(world.startDuringUpdate(), NO_IMAGE);
         deleted.terminating = true;

@@ -68,17 +68,7 @@ final class Rejoin {
             draft.because(
                     Reason.Kind.UNSERVED,
                     words
-                            + volume.filter(_ -> situation.isStuck()
-                                            && (member.blocked() || Outage.isOnUnreadyMachine(member, situation)))
-                                    .map(its -> member.machine()
-                                                    .filter(_ -> Outage.isOnUnreadyMachine(member, situation))
-                                                    .map(name -> ", whose Kubernetes node " + name + " is not ready")
-                                                    .orElse(", which cannot start")
-                                            + "; "
-                                            + skips.offer(
-                                                    its,
-                                                    outage,
-                                                    situation.cluster().volumes()))
+                            + volume.map(its -> offer(member, its, outage, skips, situation))
                                     .orElse(""));
         } else if (isOvertaken(member, answer, outage, situation)) {
             end(member, "another server has had its slots since", draft);
@@ -100,6 +90,19 @@ final class Rejoin {
                                         member.name(), answer.id(), Start.PLACEHOLDER, Optional.empty(), true));
             }
         }
+    }
+
+    /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
+    private static String offer(Member member, Volume volume, Outage outage, Skips skips, Situation situation) {
+        Optional<String> trouble = member.machine()
+                .filter(_ -> Outage.isOnUnreadyMachine(member, situation))
+                .map(name -> ", whose Kubernetes node " + name + " is not ready")
+                .or(() -> Optional.of(", which cannot start")
+                        .filter(_ -> member.blocked() && !new StartSpec(volume, situation).hasFallback()));
+        return trouble.filter(_ -> situation.isStuck())
+                .map(words -> words + "; "
+                        + skips.offer(volume, outage, situation.cluster().volumes()))
+                .orElse("");
     }
 
     /** True if a server lacks data of its volume, or would lose some at once. It is then replaced, or held back. */

@@ -66,6 +66,11 @@ record StartSpec(Volume volume, Situation situation) {
         return earlier().filter(this::isNeeded).orElseGet(this::wanted);
     }
 
+    /** True if the volume's last server is yet to be tried, should a pod of the spec fail. */
+    boolean hasFallback() {
+        return earlier().filter(earlier -> !isNeeded(earlier)).isPresent();
+    }
+
     private boolean isNeeded(ClusterSpec earlier) {
         return hasFailed()
                 || !Guards.canRead(wanted().server().version(), earlier.server().version());

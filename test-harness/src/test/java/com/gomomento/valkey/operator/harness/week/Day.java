@@ -52,6 +52,11 @@ record Day(Shape before, Operation operation, Optional<Fault> fault, int afterPo
                 && (operation.movesData() || choose("early", List.of(true, true, false)));
     }
 
+    /** Returns the pods that the day needs room for: one more than its cluster has, and as many for the target of an import. */
+    int mostPods() {
+        return (operation == Operation.IMPORT ? 2 : 1) * (Math.max(before().pods(), after().pods()) + 1);
+    }
+
     @Override
     public String toString() {
         return operation + fault.map(kind -> " with " + kind).orElse("");

@@ -14,14 +14,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The manifests of a {@link Shape}, as its user would keep them in Git. */
-record Specs(String namespace, Shape shape) {
+/**
+ * The manifests of a {@link Shape}, as its user would keep them in Git.
+ *
+ * @param millicores for a server and its exporter together
+ */
+record Specs(String namespace, Shape shape, int millicores) {
 
     static final String DOMAIN = "shop.example.com";
 
-    private static final int SERVER_MILLICORES = 200;
-    private static final int EXPORTER_MILLICORES = 50;
     private static final int EXPORTER_MEBIBYTES = 32;
+
+    Specs with(Shape next) {
+        return new Specs(namespace, next, millicores);
+    }
 
     /** A restore and an import need a cluster of another name. */
     String name() {
@@ -71,7 +77,7 @@ record Specs(String namespace, Shape shape) {
     /** The ValkeyImage and the ValkeyConfig have the name of the namespace. */
     Map<String, Object> config(String base) {
         Map<String, Object> spec = new HashMap<>(Map.of(
-                "baseRef", base, "imageRef", namespace, "resources", resources(SERVER_MILLICORES, memoryMebibytes())));
+                "baseRef", base, "imageRef", namespace, "resources", resources(serverMillicores(), memoryMebibytes())));
         if (shape.has(Feature.EXPORTER)) {
             spec.put(
                     "exporter",
@@ -79,7 +85,7 @@ record Specs(String namespace, Shape shape) {
                             "image",
                             "docker.io/local/redis-exporter:1",
                             "resources",
-                            resources(EXPORTER_MILLICORES, EXPORTER_MEBIBYTES)));
+                            resources(exporterMillicores(), EXPORTER_MEBIBYTES)));
         }
         return spec;
     }
@@ -142,7 +148,7 @@ record Specs(String namespace, Shape shape) {
         boolean exporter = shape.has(Feature.EXPORTER);
         Map<String, Quantity> hard = new HashMap<>(Map.of("pods", new Quantity(Integer.toString(servers))));
         resources(
-                        servers * (SERVER_MILLICORES + (exporter ? EXPORTER_MILLICORES : 0)),
+                        servers * (serverMillicores() + (exporter ? exporterMillicores() : 0)),
                         servers * (memoryMebibytes() + (exporter ? EXPORTER_MEBIBYTES : 0)))
                 .forEach((name, amount) -> {
                     hard.put("requests." + name, new Quantity(amount));
@@ -172,6 +178,14 @@ record Specs(String namespace, Shape shape) {
                       default: {cpu: 50m, memory: 16Mi}
                       maxLimitRequestRatio: {cpu: 2, memory: 2}
                 """.formatted(namespace), LimitRange.class);
+    }
+
+    private int serverMillicores() {
+        return millicores - exporterMillicores();
+    }
+
+    private int exporterMillicores() {
+        return millicores / 5;
     }
 
     private static Map<String, String> resources(int millicores, int mebibytes) {

@@ -40,11 +40,11 @@ final class Tenant implements AutoCloseable {
     private Optional<Map<String, Object>> bootstrap = Optional.empty();
 
     /** Sets the namespace up, and asks for the cluster. */
-    Tenant(Scenario scenario, Shape shape, BaseConfig base, SeaweedFs s3, Authority authority) {
+    Tenant(Scenario scenario, Shape shape, int millicores, BaseConfig base, SeaweedFs s3, Authority authority) {
         this.scenario = scenario;
         this.base = base;
         this.authority = authority;
-        this.specs = new Specs(scenario.namespace(), shape);
+        this.specs = new Specs(scenario.namespace(), shape, millicores);
         this.store = new Backups(scenario).s3(s3, scenario.namespace());
         this.backups = new TenantBackups(scenario);
         Door login = shape.has(Feature.USERS) ? Door.TESTER : Door.OPEN;
@@ -104,10 +104,7 @@ final class Tenant implements AutoCloseable {
 
     /** Does what has to be over before the operation begins. */
     void prepare(Day day) {
-        int pods = Math.max(day.before().pods(), day.after().pods());
-        makeRoom(
-                new Specs(scenario.namespace(), day.after()),
-                (day.operation() == Operation.IMPORT ? 2 : 1) * (pods + 1));
+        makeRoom(specs.with(day.after()), day.mostPods());
         switch (day.operation()) {
             case RESTORE -> discard(cluster);
             case RECREATE -> new Claims(scenario, cluster).deleteCluster();
@@ -124,7 +121,7 @@ final class Tenant implements AutoCloseable {
     /** Begins the operation, and does not wait for it. */
     void begin(Day day) {
         Specs before = specs;
-        specs = new Specs(scenario.namespace(), day.after());
+        specs = specs.with(day.after());
         switch (day.operation()) {
             case SET_DIRECTIVE -> base.raise("maxclients");
             case ROLL -> base.raise("tcp-backlog");

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,11 @@ record Week(long seed, List<List<Day>> clusters) {
 
     static final int CLUSTERS = 4;
     static final int DAYS = 7;
+
+    /** Three Kubernetes nodes offer 2,000 each on the smallest machine. The rest is for operators, and for pods that need a certain node. */
+    private static final int MILLICORES = 4_800;
+
+    private static final int MOST_MILLICORES_OF_A_POD = 250;
 
     static Week draw(long seed) {
         // The first numbers of Random hardly differ between neighbouring seeds.
@@ -77,6 +83,17 @@ record Week(long seed, List<List<Day>> clusters) {
 
     int days() {
         return clusters.getFirst().size();
+    }
+
+    /** Returns the CPU that each pod may ask for, so that the scheduler finds room for all of them on the fullest day. */
+    int millicoresOfAPod() {
+        int pods = IntStream.range(0, days())
+                .map(day -> clusters.stream()
+                        .mapToInt(days -> days.get(day).mostPods())
+                        .sum())
+                .max()
+                .orElseThrow();
+        return Math.min(MOST_MILLICORES_OF_A_POD, MILLICORES / pods);
     }
 
     boolean beginsWithLastRelease() {

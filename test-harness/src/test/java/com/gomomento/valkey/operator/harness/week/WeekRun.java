@@ -79,7 +79,9 @@ final class WeekRun {
                 bases.add(new BaseConfig(bench.client(), scenario.namespace() + "-base"));
             }
             Authority authority = Authority.root(scratch.resolve(scenario.namespace()));
-            runs.put(i, new TenantRun(new Tenant(scenario, first.before(), bases.getLast(), s3, authority), first));
+            Tenant tenant =
+                    new Tenant(scenario, first.before(), week.millicoresOfAPod(), bases.getLast(), s3, authority);
+            runs.put(i, new TenantRun(tenant, first));
             say("cluster " + i + " is " + first.before());
         }
     }

@@ -108,12 +108,6 @@ final class Tenant implements AutoCloseable {
         switch (day.operation()) {
             case RESTORE -> discard(cluster);
             case RECREATE -> new Claims(scenario, cluster).deleteCluster();
-            case WRONG_EDIT -> {
-                // Otherwise the edit's retention would have nothing to delete.
-                while (day.before().has(Feature.BACKUPS) && backups.of(cluster).size() < 2) {
-                    backups.take(cluster);
-                }
-            }
             default -> {}
         }
     }

@@ -79,6 +79,12 @@ final class TenantRun implements AutoCloseable {
         noteShards();
         passwordBefore = tenant.cluster().operatorLogin().password();
         application.start();
+        // Otherwise the edit's retention would have nothing to delete. No backup would end once the disk is full.
+        while (day.operation() == Operation.WRONG_EDIT
+                && day.before().has(Feature.BACKUPS)
+                && tenant.backups().of(tenant.cluster()).size() < 2) {
+            tenant.backups().take(tenant.cluster());
+        }
         if (day.beginsWithFullDisk()) {
             freeDisk = Optional.of(new Strikes(tenant, day, cost).fillDisk());
             Patience.until(Checks.LIMIT, "the full disk to show", this::showsFullDisk);

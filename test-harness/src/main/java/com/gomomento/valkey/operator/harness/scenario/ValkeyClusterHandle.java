@@ -211,12 +211,15 @@ public final class ValkeyClusterHandle {
                 .toList();
     }
 
-    /** The operator's own login, from the Secret that it made. */
+    /** The operator's own login, from the Secret that it made. A rotation deletes that Secret, and creates it again. */
     public ServerView.Login operatorLogin() {
-        Secret secret = client.secrets()
-                .inNamespace(namespace)
-                .withName(name + "-internal")
-                .require();
+        Secret secret = Patience.untilFound(
+                Duration.ofSeconds(30),
+                "the Secret " + name + "-internal",
+                () -> Optional.ofNullable(client.secrets()
+                        .inNamespace(namespace)
+                        .withName(name + "-internal")
+                        .get()));
         String password = new String(
                 Base64.getDecoder().decode(secret.getData().get("operator-password")), StandardCharsets.UTF_8);
         return new ServerView.Login("_operator", password);

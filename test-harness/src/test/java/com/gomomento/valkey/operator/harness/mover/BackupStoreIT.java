@@ -26,12 +26,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
-/** Backups in a real S3 server, and what happens to it and to the mover meanwhile. The server's snapshot has two parts. */
+/**
+ * Backups in a real S3 server, and what happens to it and to the mover meanwhile. The server's snapshot has two parts. A mover that is
+ * stopped has only 8 s to clean up, so no other test runs beside it.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated
 class BackupStoreIT {
     private static final String ID = "0b5c1e52-7c0e-4d5e-9d55-0c6f0e6f3a11";
     private static final String LAST_PART = "^PUT \\S+partNumber=2";
@@ -214,6 +216,7 @@ class BackupStoreIT {
             assertThat(assertEnded(report, "Failed", "was stopped")
                             .path("clean")
                             .asBoolean())
+                    .as("clean, after %s", mover.output())
                     .isTrue();
         }
         assertThat(stored.files()).isEmpty();

@@ -122,8 +122,9 @@ public final class OwnedWriter {
             Map<String, ?> rest) {
         SortedMap<String, Object> body = new TreeMap<>(rest);
         body.put("metadata", metadata);
+        Optional<String> before = knownVersion(kind, name);
         Answer answer = api.merge(kind.path(name) + subresource + MANAGER, body);
-        ActionResult result = write(kind, name, body, () -> answer);
+        ActionResult result = written(kind, name, body, before, answer);
         return answer instanceof Answer.Reply reply && (reply.conflict() || reply.notFound())
                 ? new ActionResult.AlreadyDone()
                 : result;
@@ -342,8 +343,17 @@ public final class OwnedWriter {
      *     the write but the object still lacks something in {@code asked}
      */
     private ActionResult write(ResourceKind kind, ObjectName name, Map<String, Object> asked, Supplier<Answer> call) {
-        Optional<String> before = mirror.of(kind).get(name).map(Cached::resourceVersion);
-        Answer answer = call.get();
+        Optional<String> before = knownVersion(kind, name);
+        return written(kind, name, asked, before, call.get());
+    }
+
+    /** Must be asked before a write, because the watch may bring the new version earlier than the answer does. */
+    private Optional<String> knownVersion(ResourceKind kind, ObjectName name) {
+        return mirror.of(kind).get(name).map(Cached::resourceVersion);
+    }
+
+    private ActionResult written(
+            ResourceKind kind, ObjectName name, Map<String, Object> asked, Optional<String> before, Answer answer) {
         if (answer instanceof Answer.Reply reply && (reply.notFound() || reply.conflict())) {
             fetch(kind, name);
         }

@@ -51,10 +51,17 @@ class DeadPrimaryIT {
     private static void promoted(Pod primary, Consumer<Pod> fault, ValkeyClusterHandle cluster, Scenario scenario) {
         Pod replica = cluster.member(ValkeyClusterHandle.shardOf(primary), false);
         fault.accept(primary);
-        scenario.check(cluster).replaced(primary, LIMIT);
-        assertThat(cluster.view(replica).clusterInfo())
+        // Servers may call the old primary failed later: if the operator misses the moment in which a deleted pod shows
+        // its end, it forgets that server only after the node timeout.
+        assertThat(Patience.untilFound(
+                                LIMIT,
+                                "the promotion",
+                                () -> Optional.of(cluster.view(replica))
+                                        .filter(view -> view.self().isPrimary()))
+                        .clusterInfo())
                 .as("no server has called another one failed")
                 .doesNotContainKey("cluster_stats_messages_fail_received");
+        scenario.check(cluster).replaced(primary, LIMIT);
     }
 
     /** The memory test takes seconds for each gigabyte, and the primary's ports stay open meanwhile. */

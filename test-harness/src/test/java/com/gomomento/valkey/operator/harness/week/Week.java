@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * All that a seed decides. Only the machine's own timing differs between two runs.
  *
  * @param clusters for each cluster its days. The clusters share a Kubernetes, and go through each day together.
+ * @param millicoresOfAPod the CPU that each pod may ask for, so that the scheduler finds room for all of them on the fullest day
  */
-record Week(long seed, List<List<Day>> clusters) {
+record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
 
     static final int CLUSTERS = 4;
     static final int DAYS = 7;
@@ -47,7 +48,7 @@ record Week(long seed, List<List<Day>> clusters) {
                 shapes.set(i, operation.after(shape));
             }
         }
-        return new Week(seed, clusters);
+        return new Week(seed, clusters, fairMillicores(clusters));
     }
 
     private static List<Shape> shapes(Random random) {
@@ -78,16 +79,15 @@ record Week(long seed, List<List<Day>> clusters) {
 
     /** Returns the beginning of this week. */
     Week firstDays(int days) {
-        return new Week(seed, clusters.stream().map(all -> all.subList(0, days)).toList());
+        return new Week(seed, clusters.stream().map(all -> all.subList(0, days)).toList(), millicoresOfAPod);
     }
 
     int days() {
         return clusters.getFirst().size();
     }
 
-    /** Returns the CPU that each pod may ask for, so that the scheduler finds room for all of them on the fullest day. */
-    int millicoresOfAPod() {
-        int pods = IntStream.range(0, days())
+    private static int fairMillicores(List<List<Day>> clusters) {
+        int pods = IntStream.range(0, DAYS)
                 .map(day -> clusters.stream()
                         .mapToInt(days -> days.get(day).mostPods())
                         .sum())

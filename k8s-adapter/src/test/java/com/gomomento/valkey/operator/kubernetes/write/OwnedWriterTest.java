@@ -50,6 +50,29 @@ class OwnedWriterTest {
         }
     }
 
+    @Test
+    void aGuardedWriteIsAppliedAlsoIfItsWatchEventComesBeforeItsAnswer() throws Exception {
+        KubeObject changed = stored("6", "port 6379\n");
+        Mirror mirror = new Mirror();
+        mirror.configMaps.written(configMap(), System.nanoTime());
+        FakeApiServer.Script script = exchange -> {
+            mirror.configMaps.observed(mirror.configMaps.read(changed));
+            json(exchange, 200, new String(Json.write(changed.fields()), StandardCharsets.UTF_8));
+        };
+        try (FakeApiServer server = new FakeApiServer(script);
+                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+            ActionResult result = new OwnedWriter(api, mirror)
+                    .mergeUnlessOvertaken(
+                            ResourceKind.CONFIG_MAP,
+                            NAME,
+                            "",
+                            new TreeMap<>(Map.of("resourceVersion", "5")),
+                            Map.of("data", Map.of("valkey.conf", "port 6379\n")));
+
+            assertThat(result).isEqualTo(new ActionResult.Applied());
+        }
+    }
+
     /** Otherwise the change would be sent again four times a second, and nobody would know why. */
     @Test
     void aWriteThatIsUndoneAtOnceIsRejected() throws Exception {

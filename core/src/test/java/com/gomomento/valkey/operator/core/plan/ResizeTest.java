@@ -117,6 +117,19 @@ class ResizeTest {
         replica.linkUp = false;
     }
 
+    /** It has the room for a copy of what it holds now, but its answer may be a second old. */
+    @Test
+    void aPrimaryThatFillsQuicklyGetsMemoryBeforeItIsCopied() {
+        newReplica();
+        primary.usedBytes = 45 * MIB;
+        primary.commands = 40_000;
+        primary.bytesPerCommand = 400;
+        assertThat(actions(scene.plan(), Replicate.class)).isEmpty();
+
+        primary.bytesPerCommand = 40;
+        assertThat(actions(scene.plan(), Replicate.class)).hasSize(1);
+    }
+
     @Test
     void aFullPrimaryGetsMemoryBeforeItIsCopied() {
         newReplica();

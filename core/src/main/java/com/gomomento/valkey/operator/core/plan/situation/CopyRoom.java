@@ -24,6 +24,9 @@ public final class CopyRoom {
     /** A snapshot for a backup lasts as long as its upload. This is the speed that is assumed for it. */
     private static final long UPLOADED_A_SECOND = 50 << 20;
 
+    /** A copy may begin this long after its source has answered, because a step waits for silent servers. */
+    private static final long SECONDS_UNTIL_FORK = 2;
+
     private CopyRoom() {}
 
     /** True if a member may run out of memory while it is copied, as far as is known. */
@@ -68,10 +71,9 @@ public final class CopyRoom {
         Reachable answer = source.answer().orElseThrow();
         long written = (long) (seconds * answer.load().bytesPerSecond());
         // A server that is not full yet also keeps what is written.
-        long free = Math.max(0, answer.memory().maxBytes() - answer.memory().usedBytes());
-        return Math.min(free, written)
+        return Math.min(free(answer) - growthUntilFork(answer), written)
                 + MemoryBudget.duringCopy(
-                        answer.memory().residentBytes(),
+                        residentAtFork(answer),
                         seconds,
                         WriteRates.perSecond(source, situation),
                         answer.load().bytesPerSecond());
@@ -88,7 +90,19 @@ public final class CopyRoom {
     }
 
     private static long held(Member source) {
-        return MemoryBudget.held(source.answer().orElseThrow().memory().residentBytes());
+        return MemoryBudget.held(residentAtFork(source.answer().orElseThrow()));
+    }
+
+    private static long residentAtFork(Reachable answer) {
+        return answer.memory().residentBytes() + growthUntilFork(answer);
+    }
+
+    private static long growthUntilFork(Reachable answer) {
+        return Math.min(free(answer), SECONDS_UNTIL_FORK * answer.load().bytesPerSecond());
+    }
+
+    private static long free(Reachable answer) {
+        return Math.max(0, answer.memory().maxBytes() - answer.memory().usedBytes());
     }
 
     /** Returns the memory in bytes to ask for: twice as much beyond what the member holds now, because load may grow. */

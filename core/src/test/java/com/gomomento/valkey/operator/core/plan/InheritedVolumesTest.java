@@ -62,6 +62,24 @@ class InheritedVolumesTest {
     }
 
     @Test
+    void aClusterThatWasDeletedWhileItTookOverClaimsLeavesThemAllToTheNext() {
+        createAgain("uid-3");
+        world.change(replica, volume -> {
+            volume.notes.put(VolumeNotes.CLUSTER, "uid-2");
+            volume.notes.put(VolumeNotes.LEFT_BY, "uid-1");
+        });
+
+        world.step();
+        world.step();
+
+        assertThat(world.volumes.values())
+                .allMatch(
+                        volume -> VolumeNotes.text(volume, VolumeNotes.CLUSTER).equals("uid-3"));
+        world.step();
+        assertThat(ancestors()).containsExactlyInAnyOrder("uid-2", "uid-1");
+    }
+
+    @Test
     void theClaimsOfTwoDeletedClustersAreRefused() {
         createAgain("uid-2");
         world.change(replica, volume -> volume.notes.put(VolumeNotes.CLUSTER, "uid-0"));

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * <p>Action: note on them that they are this cluster's. Until then no pod is created. RecoveryRule then starts the shards from them.
  * Note on the cluster's own volumes where their data comes from.
  *
- * <p>Evidence: they have the cluster's name and mode, no owner, and are all from one cluster.
+ * <p>Evidence: they have the cluster's name and mode, no owner, and are all from one cluster or from the one whose volumes it was taking over.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -69,9 +69,22 @@ public final class InheritanceRule implements Rule {
             return;
         }
         draft.volumes().inherit();
+        // A cluster may have been deleted while it took over volumes. Only the ones that it got tell of that, so they
+        // come last.
+        List<Volume> passedOver = left.stream()
+                .filter(volume -> wasSucceeded(formerCluster(volume), left))
+                .toList();
         refusal(left, situation)
                 .ifPresentOrElse(
-                        sentence -> draft.because(Reason.Kind.INPUT, sentence), () -> takeOver(left, situation, draft));
+                        sentence -> draft.because(Reason.Kind.INPUT, sentence),
+                        () -> takeOver(passedOver.isEmpty() ? left : passedOver, situation, draft));
+    }
+
+    /** True if a later cluster has taken over some volumes of this one, and has left them, too. */
+    private static boolean wasSucceeded(String clusterUid, List<Volume> left) {
+        return left.stream()
+                .anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY)
+                        && VolumeNotes.text(volume, VolumeNotes.LEFT_BY).equals(clusterUid));
     }
 
     /** The volumes are all that is left of a deleted cluster, so they tell the next one which backups hold their data. */
@@ -105,6 +118,7 @@ public final class InheritanceRule implements Rule {
                         situation.cluster().volumes().own().stream()
                                 .map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY)))
                 .distinct()
+                .filter(uid -> !wasSucceeded(uid, left))
                 .count();
         if (clusters > 1) {
             return Optional.of(clusters

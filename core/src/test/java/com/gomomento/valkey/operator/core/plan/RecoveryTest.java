@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -319,6 +320,24 @@ class RecoveryTest {
 
         assertThat(plan.ledger().moving()).isEmpty();
         assertThat(plan.actions()).noneMatch(ValkeyAction.class::isInstance);
+    }
+
+    /** Clients can write as soon as there are slots. */
+    @Test
+    void aClusterThatWasNeverActiveReportsTheLossOfASkippedShard() {
+        VolumeScene single = new VolumeScene(1, 0);
+        SceneNode lost = single.scene.node(0, 0);
+        single.scene.published = Optional.of(ClusterState.CREATING);
+        single.kill(List.of(lost));
+        single.away(lost);
+        single.skip(lost);
+        single.giveVolume(single.scene.add(0, 0));
+        single.scene.nodes.remove(lost);
+
+        Plan plan = single.stepAfter(60);
+
+        assertThat(only(ValkeyAction.ClaimSlots.class, plan)).hasSize(1);
+        assertThat(plan.status().loss()).isPresent();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.member;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -87,6 +88,15 @@ public final class Volumes {
     /** True if the cluster has taken over the volumes of a deleted one. Then it has had data from its first moment. */
     public boolean areInherited() {
         return own.stream().anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
+    }
+
+    /** Returns the slots whose data the operator has seen on a volume. */
+    public SlotSet notedSlots() {
+        return SlotSet.union(own.stream()
+                .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE))
+                .flatMap(volume -> VolumeNotes.position(volume).stream())
+                .map(Position::slots)
+                .toList());
     }
 
     /** Returns the highest epoch that is noted on a volume; 0 if none is. A new primary needs a higher one, or an old volume would outrank its own. */

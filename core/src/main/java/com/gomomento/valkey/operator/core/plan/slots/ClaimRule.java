@@ -88,8 +88,10 @@ public final class ClaimRule implements Rule {
         if (SmallerSide.mustWait(situation, draft)) {
             return;
         }
-        // A restore or an import begins anew, and no client has written yet.
-        if (situation.hasBeenActive()
+        // Clients can write before a cluster is Active. But a restore or an import begins anew, and no client has
+        // written yet.
+        if ((situation.hasBeenActive()
+                        || situation.cluster().volumes().notedSlots().intersects(free))
                 && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) {
             tellLoss(free, situation, draft);
             draft.fill().lose(free);

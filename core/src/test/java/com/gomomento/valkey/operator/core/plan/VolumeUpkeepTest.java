@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the operator keeps the append-only files and the sizes of volumes as the spec asks. */
 class VolumeUpkeepTest {
@@ -50,6 +52,24 @@ class VolumeUpkeepTest {
         assertThat(told(VolumeDirectives.FSYNC))
                 .hasSize(6)
                 .allSatisfy((_, value) -> assertThat(value).isEqualTo("always"));
+    }
+
+    /** A replica that was promoted right after its full sync has nothing on its disk yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noKeysMoveToAServerWhoseFileIsUnfinished(boolean begun) {
+        SceneNode giver = scene.node(2, 0);
+        scene.shards = 2;
+        scene.nodes.forEach(node -> node.tells.put(VolumeDirectives.FSYNC, "always"));
+        if (begun) {
+            Plans.open(giver, new OpenSlot(16_383, true, primary.id));
+        }
+        List<SceneNode> takers = List.of(primary, scene.node(1, 0));
+        takers.forEach(taker -> taker.appendOnlyFile = Optional.of(VolumeScene.REWRITING));
+        assertThat(only(ValkeyAction.MoveSlots.class, world.step())).isEmpty();
+
+        takers.forEach(taker -> taker.appendOnlyFile = Optional.of(VolumeScene.WRITTEN));
+        assertThat(only(ValkeyAction.MoveSlots.class, world.step())).isNotEmpty();
     }
 
     @Test

@@ -16,6 +16,11 @@ final class MoveFitness {
 
     private MoveFitness() {}
 
+    /** True if a power cut could lose the keys that a target gets. After a full sync, its file counts only once it has been rewritten. */
+    static boolean lacksFile(Member target) {
+        return target.hasVolume() && !target.isOnDisk();
+    }
+
     /** True if a disk lacks room, which users are told. All servers of both shards would sync each write, and exit on the first that fails. */
     static boolean lacksDisk(Shard from, Shard to, long arrivingBytes, Situation situation, Draft draft) {
         Optional<String> obstacle = Stream.concat(

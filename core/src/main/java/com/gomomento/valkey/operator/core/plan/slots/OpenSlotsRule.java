@@ -140,6 +140,10 @@ public final class OpenSlotsRule implements Rule {
             draft.waitUntil("both ends sync each write to their volumes");
             return;
         }
+        if (MoveFitness.lacksFile(target)) {
+            draft.waitUntil(target.name() + " has written its append-only file");
+            return;
+        }
         if (!target.serves()) {
             draft.because(
                     Reason.Kind.PROGRESS,

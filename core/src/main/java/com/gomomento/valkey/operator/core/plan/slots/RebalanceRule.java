@@ -235,6 +235,9 @@ public final class RebalanceRule implements Rule {
             draft.volumes().moveWaitsForFsync();
             return Optional.of("both ends sync each write to their volumes");
         }
+        if (MoveFitness.lacksFile(target)) {
+            return Optional.of(target.name() + " has written its append-only file");
+        }
         begin(
                 method == Method.ATOMIC
                         ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)

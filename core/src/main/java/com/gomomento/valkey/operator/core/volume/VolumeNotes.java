@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.volume;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,6 +27,9 @@ public final class VolumeNotes {
 
     /** The {@link Position} of its server, as the operator last saw it. */
     public static final String POSITION = PREFIX + "position";
+
+    /** The slots of the last move that its server has begun, with their target. It is missing once the resharding is over. */
+    public static final String LEAVING = PREFIX + "leaving";
 
     /** Its {@link Standing}. */
     public static final String STANDING = PREFIX + "standing";
@@ -79,6 +84,17 @@ public final class VolumeNotes {
     /** Returns where the volume's server stood; empty if the operator has never heard from it. */
     public static Optional<Position> position(Volume volume) {
         return Words.parse(text(volume, POSITION), Position::read);
+    }
+
+    /** Returns the value of {@link #LEAVING}. */
+    public static String text(List<OpenSlot> leaving) {
+        return new Words.Writer().put("open", leaving).text();
+    }
+
+    /** Returns what {@link #LEAVING} says. Any of these slots may have moved, in whole or in part. */
+    public static List<OpenSlot> leaving(Volume volume) {
+        return Words.parse(text(volume, LEAVING), words -> words.openSlots("open"))
+                .orElse(List.of());
     }
 
     /** Returns the volume's standing. */

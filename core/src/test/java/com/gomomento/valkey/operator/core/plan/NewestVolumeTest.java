@@ -93,6 +93,36 @@ class NewestVolumeTest {
         assertThat(starts(world.step())).isEmpty();
     }
 
+    /** The replica may outlive its pod, too, and another operator may promote it at this moment. */
+    @Test
+    void aPrimaryWhosePodIsBeingDeletedSupersedesNoVolume() {
+        world.kill(List.of(replica));
+        primary.terminating = true;
+        primary.deadline = scene.now;
+        assertThat(superseded()).isEmpty();
+
+        primary.terminating = false;
+        assertThat(superseded()).containsExactly(volumeOf(replica));
+    }
+
+    private List<String> superseded() {
+        return VolumeScene.only(VolumeAction.Mark.class, world.step()).stream()
+                .filter(mark -> mark.annotations().containsValue(VolumeNotes.Standing.SUPERSEDED.name()))
+                .map(mark -> mark.volume().name())
+                .toList();
+    }
+
+    @Test
+    void primariesThatWerePromotedLaterCannotTellWhetherTheirPredecessorsHadVoted() {
+        world.kill(List.of(primary, replica));
+        world.away(replica);
+        scene.node(1, 0).epoch = scene.nextEpoch();
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+
+        scene.node(2, 0).epoch = scene.nextEpoch();
+        assertThat(starts(world.step())).isEmpty();
+    }
+
     @Test
     void aReplicasVolumeIsWaitedForIfThePrimaryHadHeardOfAnElectionWithoutAKnownWinner() {
         world.kill(List.of(primary, replica));

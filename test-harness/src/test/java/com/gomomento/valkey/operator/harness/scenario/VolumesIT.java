@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -124,6 +125,33 @@ class VolumesIT {
         canaries.assertAll();
         assertThat(claims.condition("DataLost")).isEmpty();
         assertThat(call(shop, "CONFIG GET", "appendfsync").toString()).contains("everysec");
+    }
+
+    /** A power cut can empty these files, because servers replace them without a sync. The oldest server moves slots slowly enough. */
+    @Test
+    void noKeyIsLostWhenBothEndsOfAMoveLoseTheirNodesFile(Scenario scenario) throws IOException {
+        String keyByKey =
+                scenario.config("old", scenario.image(Scenario.serverVersions().getLast()), Map.of());
+        Claims claims = Claims.create(scenario, keyByKey, 1, 0, Map.of());
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod giver = shop.member(0, true);
+
+        shop.patch(Map.of("shards", 2));
+        Patience.until(
+                LIMIT, "the first slots to move", () -> shop.view(giver).self().slotCount() < 16_384);
+        List<Pod> ends = shop.livePods();
+        ends.forEach(scenario.faults()::freeze);
+        for (Pod end : ends) {
+            Files.writeString(claims.folder(end).resolve("nodes.conf"), "");
+        }
+        claims.killAll();
+
+        claims.settled();
+        canaries.assertAll();
+        assertThat(shop.slotCounts()).containsExactly(8192, 8192);
+        assertThat(claims.condition("DataLost")).isEmpty();
     }
 
     @Test

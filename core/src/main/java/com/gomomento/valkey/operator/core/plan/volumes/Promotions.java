@@ -94,11 +94,14 @@ final class Promotions {
 
     /** Returns whether a live primary knows of an election that the best volume does not. Empty if it can't know. */
     private Optional<Boolean> testimony(Member primary, Candidate best) {
+        // A primary with a later epoch may have been a replica then, cut off from those that voted.
+        boolean hadAVote = !isNewsTo(best, primary.self().orElseThrow().epoch().value());
         return primary.answer()
                 .orElseThrow()
                 .view()
                 .of(best.position().orElseThrow().id())
                 .map(line -> !line.slots().equals(best.slots()))
+                .filter(knows -> knows || hadAVote)
                 .or(() -> earlierEpoch(primary).map(epoch -> isNewsTo(best, epoch)));
     }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the last primary of a shard keeps it against a replica.
- *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move.
+ *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move. So are those of {@link NotedMoves}.
  * </ol>
  */
 final class Starts {
@@ -58,6 +58,7 @@ final class Starts {
     private final List<Owner> owners = new ArrayList<>();
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
+    private final Map<ShardId, List<OpenSlot>> noted = new HashMap<>();
     private final long epochBase;
 
     Starts(Situation situation, List<Outage> outages) {
@@ -70,6 +71,7 @@ final class Starts {
                 LastRoute.term(situation).map(Term::number).orElse(0L));
         for (Outage outage : outages) {
             Optional<Start> begun = outage.starting().flatMap(Member::start);
+            noted.put(outage.shard(), NotedMoves.leaving(outage, outages));
             outage.lastPosition()
                     .ifPresent(position -> owners.add(new Owner(
                             outage.shard(),
@@ -192,7 +194,7 @@ final class Starts {
         ShardId shard = best.volume().shard();
         SortedMap<Integer, OpenSlot> marks = new TreeMap<>();
         for (Owner other : others) {
-            other.open().stream()
+            withNoted(other.shard(), other.open()).stream()
                     .filter(open -> shard.equals(shards.get(open.peer())))
                     .forEach(open -> marks.put(
                             open.slot(),
@@ -202,7 +204,7 @@ final class Starts {
                                     leads.getOrDefault(
                                             other.shard(), other.position().id()))));
         }
-        for (OpenSlot open : best.openSlots()) {
+        for (OpenSlot open : withNoted(shard, best.openSlots())) {
             Optional<ShardId> other = Optional.ofNullable(shards.get(open.peer()));
             if (!other.equals(Optional.of(shard))) {
                 marks.put(
@@ -214,5 +216,10 @@ final class Starts {
             }
         }
         return marks.values();
+    }
+
+    private List<OpenSlot> withNoted(ShardId shard, List<OpenSlot> open) {
+        return Stream.concat(noted.getOrDefault(shard, List.of()).stream(), open.stream())
+                .toList();
     }
 }

@@ -88,9 +88,13 @@ public final class VolumeNotesRule implements Rule {
         return notes;
     }
 
-    /** True if most primaries are out of sight. The volume's server may have outlived its pod among them, and may get their votes. */
+    /**
+     * True if the volume's server may have outlived its pod, and may still be promoted. Either most primaries are out of sight and may vote
+     * for it, or its own primary is about to end.
+     */
     private static boolean mayBeElected(Volume volume, Situation situation) {
-        return !situation.hasQuorum()
+        return (!situation.hasQuorum()
+                        || owner(volume, situation).filter(Member::outlivesPod).isPresent())
                 && VolumeNotes.position(volume)
                         .map(Position::id)
                         .flatMap(situation::lost)
@@ -102,6 +106,7 @@ public final class VolumeNotesRule implements Rule {
         boolean leads = member.ownsSlots()
                 || situation.shardOf(member).lead().filter(member::is).isPresent();
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
+        NotedMoves.note(member, situation, draft).ifPresent(text -> notes.put(VolumeNotes.LEAVING, text));
         notes.put(StartSpec.FAILED, "");
         notes.put(StartRoom.MADE, "");
         notes.put(BLANK, "");
@@ -142,9 +147,12 @@ public final class VolumeNotesRule implements Rule {
                 .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))
                 .map(Position::epoch)
                 .orElse(0L);
-        return Optional.ofNullable(situation.shards().get(volume.shard()))
-                .flatMap(Shard::owner)
+        return owner(volume, situation)
                 .filter(owner -> owner.self().orElseThrow().epoch().value() >= noted)
                 .isPresent();
+    }
+
+    private static Optional<Member> owner(Volume volume, Situation situation) {
+        return Optional.ofNullable(situation.shards().get(volume.shard())).flatMap(Shard::owner);
     }
 }

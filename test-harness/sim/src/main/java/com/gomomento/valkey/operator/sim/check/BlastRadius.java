@@ -38,6 +38,9 @@ public final class BlastRadius extends Invariant {
     /** An operator may act on news this old: the time that one observation and one action take. */
     private static final long UNSEEN_MILLIS = 3_000;
 
+    /** An operator notices a server that hangs only when a question times out. */
+    private static final long IN_FLIGHT_MILLIS = 1_000;
+
     /** The last disruption, by UID of the cluster and then by operator. */
     private final Map<String, Map<String, Disruption>> last = new TreeMap<>();
 
@@ -251,6 +254,11 @@ public final class BlastRadius extends Invariant {
                 && !truth().network().reaches(replica.server(), primary.server());
     }
 
+    /** True if a server has stopped answering after the operator may last have asked it. */
+    private static boolean hasJustHung(Server server) {
+        return !server.answers() && !server.hasEnded() && server.answeredWithin(IN_FLIGHT_MILLIS);
+    }
+
     private void checkMajority(Roster.Instance process, String deed) {
         int serving = 0;
         int owners = 0;
@@ -262,7 +270,7 @@ public final class BlastRadius extends Invariant {
                     || (serves && truth().network().reaches(other.server(), process.server()));
             if (owns(other) && there) {
                 owners++;
-                serving += serves ? 1 : 0;
+                serving += serves || hasJustHung(other.server()) ? 1 : 0;
             }
         }
         check(

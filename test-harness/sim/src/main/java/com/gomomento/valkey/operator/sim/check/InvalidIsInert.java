@@ -3,7 +3,9 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -26,6 +28,9 @@ public final class InvalidIsInert extends Invariant {
 
     /** Fingerprints of all inputs that were ever valid. They go by the cluster's name, because volumes and lagging watches outlast a cluster. */
     private final Map<String, Set<String>> usable = new TreeMap<>();
+
+    /** The images of those inputs. */
+    private final Map<String, Set<String>> images = new TreeMap<>();
 
     /**
      * The last version of each cluster whose spec was valid, by UID. A change of the ValkeyConfig that it refers to
@@ -69,6 +74,23 @@ public final class InvalidIsInert extends Invariant {
             Fingerprint template = ServerConfig.template(spec);
             usable.computeIfAbsent(key.name(), _ -> new TreeSet<>()).add(template.hex());
             lastUsable.put(cluster.uid(), cluster);
+            images.computeIfAbsent(key.name(), _ -> new TreeSet<>())
+                    .add(spec.server().image());
+            if (truth().roster().existing(cluster.uid()).stream()
+                    .noneMatch(process -> process.server().answers())) {
+                allowEarlierImages(key.name(), spec);
+            }
+        }
+    }
+
+    /** Only a server that answers shows that a spec is a downgrade. Without one the spec counts, and each shard keeps its image. */
+    private void allowEarlierImages(String cluster, ClusterSpec spec) {
+        ServerSpec server = spec.server();
+        for (String image : images.getOrDefault(cluster, Set.of())) {
+            ServerSpec kept = new ServerSpec(image, server.version(), server.resources(), server.directives())
+                    .withExporter(server.exporter());
+            usable.computeIfAbsent(cluster, _ -> new TreeSet<>())
+                    .add(ServerConfig.template(spec.withServer(kept)).hex());
         }
     }
 

@@ -19,17 +19,19 @@ import java.util.TreeMap;
 public final class Invariants implements WriteListener {
 
     private final LastCopy lastCopy;
+    private final ReplacementFirst replacementFirst;
     private final List<Invariant> all = new ArrayList<>();
 
     /** Checks the world that {@code truth} shows. {@code alone} is true if there is only one operator. */
     public Invariants(Truth truth, boolean alone) {
         this.lastCopy = new LastCopy(truth);
+        this.replacementFirst = new ReplacementFirst(truth);
         Collections.addAll(
                 all,
                 new Claim(truth),
                 new Coverage(truth),
                 lastCopy,
-                new ReplacementFirst(truth),
+                replacementFirst,
                 new TakeoverEvidence(truth),
                 new ForgetTheDeadOnly(truth),
                 new ForgetIsFinal(truth),
@@ -60,6 +62,12 @@ public final class Invariants implements WriteListener {
     /** Returns the invariant that also hears which writes clients got acknowledged. */
     public LastCopy lastCopy() {
         return lastCopy;
+    }
+
+    /** Leaves to S29 the replicas that are behind a volume. */
+    public void allowFor(SyncedWrites volumes) {
+        lastCopy.allowFor(volumes);
+        replacementFirst.allowFor(volumes);
     }
 
     /** Returns how often each invariant had something to check, by name. */

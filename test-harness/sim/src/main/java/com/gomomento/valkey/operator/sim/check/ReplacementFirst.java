@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * S4 and S6: a pod whose process owns slots may be deleted only in these cases:
@@ -49,9 +50,15 @@ public final class ReplacementFirst extends Invariant {
 
     private long nextMillis;
 
+    private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
+
     /** Checks the world that {@code truth} shows. */
     public ReplacementFirst(Truth truth) {
         super("S4 Replacement first", truth);
+    }
+
+    void allowFor(SyncedWrites volumes) {
+        isBehindAVolume = volumes::isBehindAVolume;
     }
 
     @Override
@@ -102,7 +109,7 @@ public final class ReplacementFirst extends Invariant {
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
-        deleted(verb, before).ifPresent(process -> {
+        deleted(verb, before).filter(isBehindAVolume.negate()).ifPresent(process -> {
             // A replica that was elected before it knew its primary's slots owns only the slots that have keys. The
             // others are free.
             SlotSet left = Truth.ownSlots(process.server()).and(process.server().slotsWithKeys());

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
 import com.gomomento.valkey.operator.sim.valkey.Persistence;
+import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -107,14 +108,22 @@ public final class SyncedWrites {
                 .toList();
     }
 
-    /** True for a replica that has never been in sync with its primary, while an unused volume of its shard is complete. */
+    /**
+     * True if an unused volume of a replica's shard is complete, and the replica has either never been in sync with its primary, or was
+     * promoted and has nothing that the volume lacks.
+     */
     boolean isBehindAVolume(Roster.Instance replica) {
-        return replica.server().report().self().primary().isPresent()
-                && !replica.server().hasCopy()
-                && claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()
-                        .filter(claim -> claim.claim().shard().equals(replica.shard()))
-                        .flatMap(claim -> disk(claim).stream())
-                        .anyMatch(disk -> !disk.isMounted() && disk.isUpToDate());
+        Server server = replica.server();
+        boolean neverInSync = server.report().self().primary().isPresent() && !server.hasCopy();
+        return claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()
+                .filter(claim -> claim.claim().shard().equals(replica.shard()))
+                .flatMap(claim -> disk(claim).stream())
+                .filter(disk -> !disk.isMounted() && disk.isUpToDate())
+                .anyMatch(disk -> neverInSync || (server.successions() > 0 && hasAllOf(server, disk)));
+    }
+
+    private static boolean hasAllOf(Server server, Disk disk) {
+        return server.keys().entrySet().stream().allMatch(key -> disk.syncedVersion(key.getKey()) >= key.getValue());
     }
 
     boolean wantsVolumes(String cluster) {
@@ -179,10 +188,10 @@ public final class SyncedWrites {
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
             if (debt.disk.filter(kept::contains).isEmpty()) {
-                if (debt.disk.filter(given::contains).isPresent()) {
-                    debt.atRisk = Math.max(debt.atRisk, debt.version);
-                } else if (given.isEmpty() && isDeleted(debt)) {
+                if (isDeleted(debt) && (given.isEmpty() || !wantsVolumes(cluster))) {
                     debt.atRisk = 0;
+                } else if (debt.disk.filter(given::contains).isPresent()) {
+                    debt.atRisk = Math.max(debt.atRisk, debt.version);
                 }
                 debt.cancel();
             }

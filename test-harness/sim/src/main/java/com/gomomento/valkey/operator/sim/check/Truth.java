@@ -64,15 +64,16 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
                         .isPresent();
     }
 
-    /** True if the user skips the volume of a pod whose Kubernetes node is cut off from everything. */
+    /** True if the user skips the volume of a pod whose Kubernetes node is cut off from everything, or has deleted its cluster. */
     boolean isGivenUp(Stored pod) {
         return machines.isIsolated(pod.uid())
                 && pod.owner()
                         .flatMap(this::cluster)
-                        .flatMap(cluster -> pod.pod()
+                        .map(cluster -> pod.pod()
                                 .claim()
-                                .filter(cluster.cluster().spec().data().skipped()::contains))
-                        .isPresent();
+                                .filter(cluster.cluster().spec().data().skipped()::contains)
+                                .isPresent())
+                        .orElse(true);
     }
 
     /** True if the pod of a process still exists, whether the process runs or not. */

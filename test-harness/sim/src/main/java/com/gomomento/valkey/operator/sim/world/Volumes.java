@@ -35,7 +35,7 @@ final class Volumes {
         this.cuts = new PowerCuts(world, users);
         this.disks = new FullDisks(world);
         SyncedWrites synced = new SyncedWrites(world.truth(), volumes);
-        world.invariants().lastCopy().allowFor(synced);
+        world.invariants().allowFor(synced);
         world.invariants().add(new NoOlderCopy(world.truth(), synced));
         world.invariants().add(new VolumesKept(world.truth(), synced));
         world.invariants().add(new RoomOnDisks(world.truth()));

@@ -168,20 +168,27 @@ final class Phases {
     }
 
     Plan plan(Observation observation) {
-        Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, ledger);
+        Plan first = planWith(ledger, observation);
+        Plan plan = SlotSurvey.withoutOldSizes(ledger, first.ledger())
+                .map(unweighed -> planWith(unweighed, observation))
+                .orElse(first);
+        plan.events().forEach(journal::record);
+        // The reports have grown older while users and certificates were kept.
+        plannedAt = context.now().minus(spentOnAccess);
+        return RolloutStep.addTo(plan, kubernetes, cluster);
+    }
+
+    private Plan planWith(Ledger known, Observation observation) {
+        Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, known);
         inForce = SpecInForce.of(cluster.declaration(), resolution, observation, cluster.published(), informed)
                 .declaration();
-        Plan plan = planning.plan(
+        return planning.plan(
                 cluster.declaration(),
                 resolution,
                 observation,
                 RolloutStep.forPlanner(cluster.published()),
                 informed,
                 now);
-        plan.events().forEach(journal::record);
-        // The reports have grown older while users and certificates were kept.
-        plannedAt = context.now().minus(spentOnAccess);
-        return RolloutStep.addTo(plan, kubernetes, cluster);
     }
 
     Outcome moveData(Plan plan, Observation observation, Outcome outcome) {

@@ -65,6 +65,18 @@ public final class SlotSurvey {
         return told.isEmpty() ? ledger : ledger.withSlotSizes(shards, told);
     }
 
+    /**
+     * Returns the ledger of a step without its sizes, if the step's plan would begin a share-out with sizes from an earlier step. Somebody
+     * else has then moved slots. If that is an operator with other sizes, the two would undo each other's moves for ever.
+     */
+    public static Optional<Ledger> withoutOldSizes(Ledger before, Ledger planned) {
+        return before.moving()
+                .filter(old -> old.slots() == 0 && !old.sizes().isEmpty())
+                .flatMap(old -> planned.moving().filter(next -> next.shards() == old.shards() && next.slots() > 0))
+                // Sizes count only for the number of shards for which they were asked.
+                .map(_ -> before.withSlotSizes(0, SlotSizes.UNKNOWN));
+    }
+
     /** True if in the view of {@code owner} as many nodes as there are to be shards have equally many slots. */
     private static boolean isEven(Reachable owner, int shards) {
         List<Integer> sizes = owner.view().all().stream()

@@ -55,6 +55,25 @@ class SlotSurveyTest {
         }
     };
 
+    @Test
+    void aShareOutThatBeginsAfterAnEarlierOneHasEndedDoesNotUseItsSizes() {
+        Scene scene = resharding(2, 3, MUCH);
+        Ledger ended = Ledger.EMPTY.withSlotSizes(3, SlotSizes.of(Map.of(1, 7_000L)));
+        scene.add(2, 0).met = true;
+        scene.ledger = ended;
+        Ledger begun = scene.plan().ledger();
+
+        assertThat(SlotSurvey.withoutOldSizes(ended, begun)
+                        .flatMap(Ledger::moving)
+                        .map(Ledger.Moving::sizes))
+                .contains(SlotSizes.UNKNOWN);
+        assertThat(SlotSurvey.withoutOldSizes(begun, begun)).as("under way").isEmpty();
+        assertThat(SlotSurvey.withoutOldSizes(ended, ended)).as("at rest").isEmpty();
+        assertThat(SlotSurvey.withoutOldSizes(Ledger.EMPTY, begun))
+                .as("asked in this step")
+                .isEmpty();
+    }
+
     private static Scene resharding(int from, int to, long usedBytes) {
         Scene scene = Scene.active(from, 1);
         scene.shards = to;

@@ -322,6 +322,8 @@ public final class ServerConfig {
         SortedSet<String> names = directivesOf(pod, spec);
         if (objects.service(ServiceName.EXTERNAL).isPresent()) {
             names.addAll(Announcement.DIRECTIVES);
+        } else if (spec.filter(known -> !known.reach().isStandalone()).isPresent()) {
+            names.add(Announcement.TYPE);
         }
         return names;
     }

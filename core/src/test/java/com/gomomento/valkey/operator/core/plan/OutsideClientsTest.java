@@ -60,6 +60,16 @@ class OutsideClientsTest {
         assertThat(Plans.actions(plan(), ValkeyAction.MoveSlots.class)).isEmpty();
     }
 
+    /** An operator whose watch lags may still be opening a cluster that the other one has closed. */
+    @Test
+    void aServerThatSendsClientsToNamesAfterTheServiceIsGoneGoesBackToAddresses() {
+        scene.node(0, 0).tells.put(Announcement.TYPE, "hostname");
+
+        assertThat(Plans.actions(scene.plan(), ValkeyAction.SetDirectives.class))
+                .extracting(ValkeyAction.SetDirectives::changes)
+                .containsExactly(new TreeMap<>(Map.of(Announcement.TYPE, "ip")));
+    }
+
     @Test
     void aPrimaryHandsOverOnlyToASuccessorWithAPort() {
         SceneNode old = scene.node(0, 0);

@@ -37,9 +37,7 @@ public final class AnnounceRule implements Rule {
     public void apply(Situation situation, Draft draft) {
         Optional<ClientObject.Service> service = Wishes.seen(situation).service(ServiceName.EXTERNAL);
         if (service.isEmpty()) {
-            situation.live().stream()
-                    .filter(AnnounceRule::hasOutsideName)
-                    .forEach(member -> withdraw(member, situation, draft));
+            situation.live().forEach(member -> withdraw(member, situation, draft));
             return;
         }
         Function<Member, Map<String, String>> wanted =
@@ -59,7 +57,6 @@ public final class AnnounceRule implements Rule {
         }
     }
 
-    /** Without the Service, servers are not asked for these directives. But a late command of another operator may have set them again. */
     private static boolean hasOutsideName(Member member) {
         return member.self()
                 .flatMap(MemberBelief::hostname)
@@ -67,8 +64,14 @@ public final class AnnounceRule implements Rule {
                 .isPresent();
     }
 
+    /** Undoes a late command of another operator. Without the Service, a server is asked only for the type of its endpoint. */
     private static void withdraw(Member member, Situation situation, Draft draft) {
-        set(member, new TreeMap<>(insideAddress(member, situation)), draft);
+        if (hasOutsideName(member)) {
+            set(member, new TreeMap<>(insideAddress(member, situation)), draft);
+        } else if (BY_NAME.equals(told(member).get(Announcement.TYPE))
+                && situation.spec().endpoint().tls().isEmpty()) {
+            set(member, changes(member, inside(situation).apply(member)), draft);
+        }
     }
 
     private static Map<String, String> insideAddress(Member member, Situation situation) {

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -90,7 +91,8 @@ public final class Targets {
                                             List.of(
                                                     Optional.ofNullable(
                                                             pod.annotations().get(Markers.DIRECTIVES)),
-                                                    pod.details().volume().isPresent()),
+                                                    pod.details().volume().isPresent(),
+                                                    pod.annotations().containsKey(Start.ANNOTATION)),
                                             _ -> ServerConfig.directivesOf(pod, spec, view.clientObjects())),
                                     tls,
                                     mustBe(pod, view),

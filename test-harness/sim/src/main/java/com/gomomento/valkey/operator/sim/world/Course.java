@@ -141,6 +141,7 @@ public final class Course {
     }
 
     private void stayQuiet() {
+        world.volumes().ifPresent(Volumes::rest);
         long writes = world.effectiveWrites();
         long until = world.timeline().nowMillis() + QUIET_MILLIS;
         world.timeline().passUntil(until);

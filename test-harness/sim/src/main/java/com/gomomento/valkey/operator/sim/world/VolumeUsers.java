@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Users who change {@code spec.storage}, and who give up volumes. They go on with the latter after all faults have ended. */
+/** Users who change {@code spec.storage}, and who give up volumes. They go on with the latter until all is as wished. */
 final class VolumeUsers {
 
     private final World world;
     private final PersistentVolumes volumes;
     private final Dice dice;
     private final List<Runnable> creations = new ArrayList<>();
+    private boolean resting;
 
     VolumeUsers(World world, PersistentVolumes volumes, Dice dice) {
         this.world = world;
@@ -37,8 +38,15 @@ final class VolumeUsers {
         creations.forEach(Runnable::run);
     }
 
+    void rest() {
+        resting = true;
+    }
+
     /** Skips the volumes of dead Kubernetes nodes if the status names them, and deletes those that the operator leaves to the user. */
     private void look() {
+        if (resting) {
+            return;
+        }
         for (Stored cluster : world.truth().clusters()) {
             String status = cluster.cluster().status().map(Object::toString).orElse("");
             skip(

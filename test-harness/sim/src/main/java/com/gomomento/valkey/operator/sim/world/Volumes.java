@@ -98,6 +98,11 @@ final class Volumes {
         users.settle();
     }
 
+    /** Users change nothing from now on, so that each further write is the operator's own doing. */
+    void rest() {
+        users.rest();
+    }
+
     Optional<String> firstGap() {
         return cuts.keepsAway() ? Optional.of("a Kubernetes node is away") : VolumeGoal.firstGap(world.truth());
     }

@@ -278,9 +278,15 @@ public final class SyncedWrites {
         return one.clusterUid().equals(other.clusterUid()) && one.shard().equals(other.shard());
     }
 
-    /** A primary that was replaced behind a partition may go on serving. Its writes are lost, with or without volumes. */
+    /**
+     * A primary that was replaced behind a partition may go on serving. Its writes are lost, with or without volumes. So may a primary of
+     * a deleted cluster, to which no Service of the new one leads.
+     */
     private boolean takesOver(Debt debt, Roster.Instance primary) {
+        boolean ofEarlierCluster =
+                truth.cluster(primary.clusterUid()).isEmpty() && debt.owner().isPresent() && !isDeleted(debt);
         return primary.server().serves().contains(debt.slot())
+                && !ofEarlierCluster
                 && (!ledBefore(primary, debt)
                         || (primary.clusterUid().equals(debt.owners.getLast().clusterUid())
                                 && primary.server().configEpoch()

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.UsersInForce;
 import com.gomomento.valkey.operator.sim.check.Violation;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -143,8 +144,15 @@ public final class Course {
     private void stayQuiet() {
         world.volumes().ifPresent(Volumes::rest);
         long writes = world.effectiveWrites();
+        List<String> machines = world.machines().up();
         long until = world.timeline().nowMillis() + QUIET_MILLIS;
         world.timeline().passUntil(until);
+        if (world.effectiveWrites() != writes && !world.machines().up().equals(machines)) {
+            // A Kubernetes node that has replaced a dead one is a reason to move pods apart.
+            settle(until);
+            stayQuiet();
+            return;
+        }
         if (world.effectiveWrites() != writes) {
             throw new Violation(
                     "L2 Quiescence",

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,18 @@ class OutdatedPendingPodTest {
         scene.version = "9.1.1";
         node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
         scene.version = now;
+    }
+
+    @Test
+    void aClusterThatHasLostAllItsPodsSaysWhyTheNewOnesCannotStart() {
+        Scene lost = Scene.active(1, 0);
+        SceneNode successor = inPlaceOf(lost, lost.node(0, 0));
+        lost.nodes.retainAll(List.of(successor));
+        successor.trouble = Optional.of(new PodView.Waiting("ErrImagePull", "not found"));
+
+        assertThat(lost.plan().status().message())
+                .contains("all pods were lost", "cannot start: ErrImagePull")
+                .doesNotContain("assigning");
     }
 
     @Test

@@ -95,9 +95,12 @@ public final class ClaimRule implements Rule {
                 && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) {
             tellLoss(free, situation, draft);
             draft.fill().lose(free);
-            draft.because(
-                    Reason.Kind.UNSERVED,
-                    free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
+            // Without a server nothing is assigned, and the message needs its room for why none runs.
+            if (!situation.live().isEmpty()) {
+                draft.because(
+                        Reason.Kind.UNSERVED,
+                        free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
+            }
         } else {
             draft.because(Reason.Kind.PROGRESS, "assigning the slots");
         }

@@ -50,6 +50,24 @@ class NewestVolumeTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, volume", "0, waiting for the election of its replica"})
+    void aReplicaThatTurnsUpAfterItsPrimaryWasReplacedYieldsToALaterPrimarysVolume(long later, String said) {
+        SceneNode forgotten = new SceneNode(scene, 0, 0, scene.add(0, 2).name);
+        scene.nodes.removeLast();
+        forgotten.epoch = primary.epoch - later;
+        forgotten.slots = primary.slots;
+        replica.joinedUnder(forgotten).linkUp = false;
+        replica.delusions.put(forgotten.id, Optional.of(forgotten.line()));
+        replica.delusions.put(primary.id, Optional.empty());
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(60);
+
+        assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).isEmpty();
+        assertThat(VolumeScene.said(plan)).contains(said);
+    }
+
     @Test
     void aFormerPrimaryThatHasNotCopiedItsDeadSuccessorTakesOverOnlyIfThatVolumeIsSkipped() {
         replica.copied = false;

@@ -56,10 +56,6 @@ final class NotedMoves {
     }
 
     private static boolean isTold(Outage outage) {
-        return outage.starting().isPresent()
-                || outage.best()
-                        .filter(Candidate::isOfPrimary)
-                        .flatMap(Candidate::nodes)
-                        .isPresent();
+        return outage.starting().isPresent() || outage.nodesOfPrimary().isPresent();
     }
 }

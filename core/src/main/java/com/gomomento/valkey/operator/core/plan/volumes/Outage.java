@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.Machine;
@@ -10,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -115,19 +117,37 @@ record Outage(
 
     /**
      * True if a replica has never been in sync with its dead primary, whose volume has the data. Such a replica was a primary itself, and
-     * may have been cut off for hours. It takes over only if the user skips that volume.
+     * may have been cut off for hours. Also true if the replica's primary has long been replaced by a later one, whose volume has the
+     * data. The replica takes over only if the user skips that volume.
      */
     private static boolean isBehindAVolume(Member replica, Skips skips, Situation situation) {
         Optional<NodeId> dead =
                 replica.follows().filter(id -> situation.standing(id).isEmpty());
-        return dead.isPresent()
-                && !replica.wasInSync()
-                && situation.cluster().volumes().own().stream()
-                        .filter(volume ->
-                                VolumeNotes.position(volume).map(Position::id).equals(dead))
-                        .anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                                && !volume.terminating()
-                                && !skips.has(volume));
+        if (dead.isEmpty()) {
+            return false;
+        }
+        Predicate<Position> ahead = position -> position.id().equals(dead.get())
+                ? !replica.wasInSync()
+                : situation.lost(dead.get()).isEmpty() && hasSucceeded(position, dead.get(), replica);
+        return situation.cluster().volumes().own().stream()
+                .filter(volume -> VolumeNotes.position(volume).filter(ahead).isPresent())
+                .anyMatch(volume ->
+                        VolumeNotes.has(volume, VolumeNotes.COMPLETE) && !volume.terminating() && !skips.has(volume));
+    }
+
+    /** True if a position is that of a later primary than the one that a replica still believes in. */
+    private static boolean hasSucceeded(Position position, NodeId primary, Member replica) {
+        return position.role() == Role.PRIMARY
+                && replica.answer()
+                        .flatMap(answer -> answer.view().of(primary))
+                        .filter(line -> line.slots().intersects(position.slots())
+                                && line.epoch().value() < position.epoch())
+                        .isPresent();
+    }
+
+    /** Returns what the {@code nodes.conf} of the best volume says, if that is a primary's. */
+    Optional<Reading.Nodes> nodesOfPrimary() {
+        return best.filter(Candidate::isOfPrimary).flatMap(Candidate::nodes);
     }
 
     /** True if a member was put on an old volume, and the operator has not let it join the cluster yet. */

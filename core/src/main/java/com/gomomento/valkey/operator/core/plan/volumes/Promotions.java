@@ -79,9 +79,7 @@ final class Promotions {
             }
         }
         for (Outage outage : outages) {
-            outage.best()
-                    .filter(Candidate::isOfPrimary)
-                    .flatMap(Candidate::nodes)
+            outage.nodesOfPrimary()
                     .map(Reading.Nodes::currentEpoch)
                     .or(() -> outage.starting().flatMap(this::earlierEpoch))
                     .ifPresent(epoch -> knowsOfElection.put(outage.shard(), isNewsTo(best, epoch)));

@@ -77,11 +77,7 @@ final class Starts {
                             outage.shard(),
                             position,
                             begun.isPresent(),
-                            outage.best()
-                                    .filter(Candidate::isOfPrimary)
-                                    .flatMap(Candidate::nodes)
-                                    .map(Reading.Nodes::position)
-                                    .equals(Optional.of(position)),
+                            outage.nodesOfPrimary().map(Reading.Nodes::position).equals(Optional.of(position)),
                             begun.map(Start::openSlots)
                                     .or(() -> outage.best().map(Candidate::openSlots))
                                     .orElse(List.of()))));

@@ -1367,7 +1367,7 @@ spec:
                       tlsDigest: {type: string, description: A digest that changes with the TLS Secret.}
                       server:
                         type: object
-                        description: The image, version, CPU, memory, directives and exporter from the ValkeyConfig and the ValkeyImage.
+                        description: The image, version, CPU, memory, directives and exporter from the ValkeyConfig and the ValkeyImage. Until a pod has run with them, previous has the earlier ones.
                         x-kubernetes-preserve-unknown-fields: true
                 selector:
                   type: string

@@ -15,13 +15,37 @@ import java.util.Optional;
  * @param server what the ValkeyConfig and the ValkeyImage have said
  * @param zoneSpread that of the declaration, or else the operator's default
  * @param tlsSecret a digest of the TLS Secret
+ * @param previous what pods were made from before; empty once a pod has run with this spec
  */
 public record StoredSpec(
-        ClusterDeclaration declaration, ServerSpec server, ZoneSpread zoneSpread, Optional<Fingerprint> tlsSecret) {
+        ClusterDeclaration declaration,
+        ServerSpec server,
+        ZoneSpread zoneSpread,
+        Optional<Fingerprint> tlsSecret,
+        Optional<Previous> previous) {
+
+    /**
+     * What the last pods that have run were made from. If all pods are lost and the new spec can't run, the cluster starts with this.
+     *
+     * @param server their image, resources, directives and exporter
+     * @param placement their placement, in the words of the pods' annotation {@code placement}
+     */
+    public record Previous(ServerSpec server, String placement) {}
 
     /** Keeps only those parts of the declaration that are stored. */
     public StoredSpec {
         declaration = merged(declaration, ClusterDeclaration.of(declaration.key(), declaration.uid(), "", 1, 0));
+    }
+
+    /** Creates a stored spec with which a pod has run. */
+    public StoredSpec(
+            ClusterDeclaration declaration, ServerSpec server, ZoneSpread zoneSpread, Optional<Fingerprint> tlsSecret) {
+        this(declaration, server, zoneSpread, tlsSecret, Optional.empty());
+    }
+
+    /** Returns a copy with another {@link #previous}. */
+    public StoredSpec withPrevious(Optional<Previous> other) {
+        return new StoredSpec(declaration, server, zoneSpread, tlsSecret, other);
     }
 
     /** Returns what is stored of a declaration and of the spec that it resolves to. */

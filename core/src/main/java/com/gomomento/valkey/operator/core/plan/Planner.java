@@ -270,7 +270,8 @@ public final class Planner {
         }
         LongWait.tell(situation, draft);
         ClusterStatus status = StatusWriter.of(situation, draft)
-                .withSpecInForce(inForce.toStore(written, published, isAccepted(declared, draft)));
+                .withSpecInForce(inForce.toStore(
+                        written, published, isAccepted(declared, draft), UnprovenSpec.previous(declared)));
         tellTransition(situation, status, draft);
         heartbeat.explain(status, draft, ledger);
         StatusPace wording = StatusPace.of(status, published, draft, ledger, now);

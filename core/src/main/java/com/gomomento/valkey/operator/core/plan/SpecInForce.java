@@ -129,7 +129,7 @@ public final class SpecInForce {
         Optional<StoredSpec> stored = stored(published);
         return stored.isPresent()
                 && !(resolution instanceof Resolution.Resolved(ClusterSpec spec)
-                        && stored.get().equals(StoredSpec.of(written, spec)))
+                        && stored.get().withPrevious(Optional.empty()).equals(StoredSpec.of(written, spec)))
                 && InputFaults.ofSpec(
                                 written, resolution, observation, proven(earlier(written, stored, ledger), ledger))
                         .isPresent();
@@ -172,13 +172,19 @@ public final class SpecInForce {
      * Returns what the next status stores.
      *
      * @param accepted false if a rule has found a fault, or if no server has tried the new directives yet
+     * @param previous what the last pods were made from, if none has run with this spec
      */
-    Optional<StoredSpec> toStore(ClusterDeclaration written, Optional<ClusterStatus> published, boolean accepted) {
+    Optional<StoredSpec> toStore(
+            ClusterDeclaration written,
+            Optional<ClusterStatus> published,
+            boolean accepted,
+            Optional<StoredSpec.Previous> previous) {
         Optional<StoredSpec> stored = stored(published);
         if (source != Source.WRITTEN || !accepted) {
             return stored;
         }
-        Optional<StoredSpec> next = spec.map(valid -> StoredSpec.of(written, valid));
+        Optional<StoredSpec> next =
+                spec.map(valid -> StoredSpec.of(written, valid).withPrevious(previous));
         return next.equals(stored)
                 ? stored
                 : next.filter(whole -> whole.toString().length() <= LONGEST);

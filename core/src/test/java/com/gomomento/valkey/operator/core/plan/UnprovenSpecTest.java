@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.Resources;
@@ -104,6 +105,46 @@ class UnprovenSpecTest {
 
             assertThat(only(scene.plan(), CreateMember.class).spec().server().image())
                     .isEqualTo(EARLIER_IMAGE);
+        }
+
+        @Test
+        void withoutAnyPodLeftTheStatusTellsWhatHasRun() {
+            storeTheEarlierSpec();
+            scene.told = Optional.of(scene.plan().status());
+            assertThat(stored().server().image()).endsWith(":9.1.3");
+
+            scene.nodes.stream().filter(node -> node != first).forEach(UnprovenSpecTest.this::lose);
+            scene.now = scene.now.plusSeconds(60);
+            Plan plan = scene.plan();
+
+            assertThat(actions(plan, CreateMember.class))
+                    .isNotEmpty()
+                    .allMatch(made -> made.template().hex().equals(earlier));
+            assertThat(plan.status().details().specInForce()).contains(stored());
+        }
+
+        @Test
+        void theEarlierOneIsStoredUntilAMemberRunsWithAnother() {
+            storeTheEarlierSpec();
+            scene.told = Optional.of(scene.plan().status());
+            scene.version = "9.1.4";
+            scene.told = Optional.of(scene.plan().status());
+            assertThat(stored().previous().orElseThrow().server().image()).isEqualTo(EARLIER_IMAGE);
+
+            first.trouble = Optional.empty();
+            first.noted = true;
+            first.answers = true;
+            first.joinedUnder(scene.node(0, 0));
+            scene.told = Optional.of(scene.plan().status());
+            assertThat(stored().previous()).isEmpty();
+        }
+
+        private void storeTheEarlierSpec() {
+            scene.told = Optional.of(Scene.active(3, 1).plan().status());
+        }
+
+        private StoredSpec stored() {
+            return SpecInForce.stored(scene.told).orElseThrow();
         }
 
         @Test

@@ -24,6 +24,9 @@ final class StoredSpecFields {
 
     static final String FIELD = "specInForce";
 
+    /** It is a part of {@code server}, whose fields also the CRDs of earlier releases keep. */
+    private static final String PREVIOUS = "previous";
+
     /** The users have password hashes, and a pause is no part of what the cluster is to be. */
     private static final Set<String> NOT_STORED = Set.of("acl", "paused");
 
@@ -50,7 +53,14 @@ final class StoredSpecFields {
                         declaration,
                         server(stored.object("server")),
                         stored.requiredWord("zoneSpread", Words.ZONE_SPREAD),
-                        stored.text("tlsDigest").map(Fingerprint::new)));
+                        stored.text("tlsDigest").map(Fingerprint::new),
+                        previous(stored.object("server").object(PREVIOUS))));
+    }
+
+    private static Optional<StoredSpec.Previous> previous(Fields previous) {
+        return previous.text("image")
+                .map(_ -> new StoredSpec.Previous(
+                        server(previous), previous.text("placement").orElse("")));
     }
 
     private static Optional<ClusterDeclaration> declaration(CustomObject cluster, Fields stored) {
@@ -122,7 +132,13 @@ final class StoredSpecFields {
         json.put("shards", stored.declaration().shards());
         json.put("zoneSpread", stored.zoneSpread().word());
         stored.tlsSecret().ifPresent(digest -> json.put("tlsDigest", digest.hex()));
-        json.put("server", json(stored.server()));
+        Map<String, Object> server = json(stored.server());
+        stored.previous().ifPresent(previous -> {
+            Map<String, Object> last = json(previous.server());
+            last.put("placement", previous.placement());
+            server.put(PREVIOUS, last);
+        });
+        json.put("server", server);
         return json;
     }
 

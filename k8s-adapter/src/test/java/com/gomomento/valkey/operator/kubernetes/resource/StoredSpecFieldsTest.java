@@ -87,6 +87,15 @@ class StoredSpecFieldsTest {
     }
 
     @Test
+    void whatPodsWereMadeFromBeforeIsReadBack() {
+        for (String placement : List.of("", "zone a\nnode pool=valkey\n")) {
+            StoredSpec stored = STORED.withPrevious(Optional.of(new StoredSpec.Previous(STORED.server(), placement)));
+
+            assertThat(StoredSpecFields.read(written(CLUSTER, stored))).contains(stored);
+        }
+    }
+
+    @Test
     void everyFieldButTheUsersIsReadBack() {
         CustomObject cluster = written(CLUSTER, STORED);
 

@@ -1,14 +1,17 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
+import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.AsMade;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
  * somebody corrected the spec.
  *
  * <p>So while the spec is in doubt and a seat is open, everything is planned with the image, resources, directives and placement
- * that members run with. The new spec is tried again once all seats are taken.
+ * that members run with. If no member is left, the status tells what they ran with. The new spec is tried again once all seats are taken.
  */
 public final class UnprovenSpec {
 
@@ -73,9 +76,32 @@ public final class UnprovenSpec {
     public static Situation settle(
             Situation wished, Optional<Ledger.Doubt> doubt, Function<ClusterSpec, Situation> with) {
         return doubt.filter(known -> !known.vain() && seatIsOpen(wished))
-                .flatMap(ignored -> running(wished))
+                .flatMap(ignored -> running(wished).or(() -> previous(wished).map(last -> with(last, wished.spec()))))
                 .map(with)
                 .orElse(wished);
+    }
+
+    /** Returns what the last pods that have run were made from; empty if a member has run with the new spec. */
+    public static Optional<StoredSpec.Previous> previous(Situation wished) {
+        return SpecInForce.stored(wished.cluster().published())
+                .filter(_ -> wished.formed() && !proven(wished))
+                .map(stored -> stored.previous().orElseGet(() -> asPrevious(stored.resolve(wished.declaration()))))
+                .filter(last -> differ(with(last, wished.spec()), wished.spec()));
+    }
+
+    private static StoredSpec.Previous asPrevious(ClusterSpec spec) {
+        return new StoredSpec.Previous(spec.server(), PlacementNote.text(spec.placement()));
+    }
+
+    private static ClusterSpec with(StoredSpec.Previous last, ClusterSpec spec) {
+        return spec.withServer(last.server())
+                .withPlacement(
+                        PlacementNote.parse(last.placement(), spec.placement().zoneSpread()));
+    }
+
+    private static boolean differ(ClusterSpec one, ClusterSpec other) {
+        return !ServerConfig.template(one).equals(ServerConfig.template(other))
+                || !one.server().directives().equals(other.server().directives());
     }
 
     /** Reports what lost nodes are made from meanwhile. */

@@ -222,13 +222,18 @@ class NewestVolumeTest {
                 .isEqualTo(starts);
     }
 
-    @Test
-    void aSupersededVolumeRanksBelowACurrentOneWhateverItsEpoch() {
+    @ParameterizedTest
+    @CsvSource({"9, 0, true", "9, -1, false", "1, 1, false"})
+    void aSupersededVolumeStartsOnlyIfItsServerWasElectedUnseenAndNothingWasWrittenSince(
+            long epoch, int writtenAfterSeconds, boolean starts) {
         world.kill(List.of(primary, replica));
-        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));
+        world.reread(replica, files -> {
+            files.stoodAt(Role.PRIMARY, epoch, primary.slots);
+            files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
+        });
         world.note(replica, VolumeNotes.Standing.SUPERSEDED);
 
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
     }
 
     @Test

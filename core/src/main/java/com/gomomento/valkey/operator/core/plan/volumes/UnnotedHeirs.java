@@ -11,29 +11,45 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the volume of a replica that was promoted unseen, and whose {@code nodes.conf} a power cut has left unreadable. By its note it
- * would rank below the old primary's volume. A power cut may empty every such file, so an unreadable one alone proves nothing.
+ * Finds the volume of a replica that was promoted unseen. By its notes it would rank below the old primary's volume. There are two cases:
+ *
+ * <ol>
+ *   <li>A power cut has left its {@code nodes.conf} unreadable. It may empty every such file, so an unreadable one alone proves nothing.
+ *   <li>The replica was elected and has ended behind a cut. The operator has seen only the old primary, and has noted the volume as superseded.
+ * </ol>
  */
 final class UnnotedHeirs {
 
     private UnnotedHeirs() {}
 
-    /** Returns such a volume if it was written after {@code best} and there is a sign of a promotion, and otherwise {@code best}. */
+    /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
     static Candidate orElse(Candidate best, List<Candidate> candidates, Skips skips, Situation situation) {
         // The EndpointSlice knows better, unless it has gone with an earlier cluster.
         if (situation.spec().reach().isStandalone() && LastRoute.term(situation).isPresent()) {
             return best;
         }
         return candidates.stream()
-                .filter(other -> other.state().equals(Optional.of(Reading.State.COMPLETE))
-                        && other.nodes().isEmpty()
-                        && !other.isSuperseded()
-                        && !skips.has(other.volume())
-                        && writtenAt(other).isAfter(writtenAt(best)))
-                .filter(other -> VolumeNotes.standing(other.volume()) == VolumeNotes.Standing.HEIR
-                        || electionHasNoKnownWinner(situation))
+                .filter(other ->
+                        other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skips.has(other.volume()))
+                .filter(other ->
+                        other.isSuperseded() ? hasOutvoted(other, best) : seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnnotedHeirs::writtenAt))
                 .orElse(best);
+    }
+
+    private static boolean seemsPromoted(Candidate other, Candidate best, Situation situation) {
+        return other.nodes().isEmpty()
+                && writtenAt(other).isAfter(writtenAt(best))
+                && (VolumeNotes.standing(other.volume()) == VolumeNotes.Standing.HEIR
+                        || electionHasNoKnownWinner(situation));
+    }
+
+    private static boolean hasOutvoted(Candidate other, Candidate best) {
+        return other.led()
+                && best.isOfPrimary()
+                && other.epoch() > best.epoch()
+                && other.slots().equals(best.slots())
+                && !writtenAt(best).isAfter(writtenAt(other));
     }
 
     private static Instant writtenAt(Candidate candidate) {

@@ -109,17 +109,34 @@ public final class SyncedWrites {
     }
 
     /**
-     * True if an unused volume of a replica's shard is complete, and the replica has either never been in sync with its primary, or was
-     * promoted and has nothing that the volume lacks.
+     * True if an unused volume of a replica's shard is complete, and the replica has never been in sync with its primary, follows one that
+     * was replaced, or was promoted and has nothing that the volume lacks.
      */
     boolean isBehindAVolume(Roster.Instance replica) {
         Server server = replica.server();
-        boolean neverInSync = server.report().self().primary().isPresent() && !server.hasCopy();
+        boolean outdated = server.report()
+                .self()
+                .primary()
+                .filter(primary -> !server.hasCopy()
+                        || truth.roster()
+                                .find(primary)
+                                .filter(this::wasReplaced)
+                                .isPresent())
+                .isPresent();
         return claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()
                 .filter(claim -> claim.claim().shard().equals(replica.shard()))
                 .flatMap(claim -> disk(claim).stream())
                 .filter(disk -> !disk.isMounted() && disk.isUpToDate())
-                .anyMatch(disk -> neverInSync || (server.successions() > 0 && hasAllOf(server, disk)));
+                .anyMatch(disk -> outdated || (server.successions() > 0 && hasAllOf(server, disk)));
+    }
+
+    private boolean wasReplaced(Roster.Instance primary) {
+        return !truth.podExists(primary)
+                && all().stream()
+                        .flatMap(debt -> debt.owner().stream())
+                        .anyMatch(last -> sameShard(last, primary)
+                                && last.server().configEpoch()
+                                        > primary.server().configEpoch());
     }
 
     private static boolean hasAllOf(Server server, Disk disk) {

@@ -67,6 +67,10 @@ class VolumesTest {
         assertThat(plan.reasons())
                 .anyMatch(reason -> reason.text().contains("once volume " + volumeOf(primary) + " of pod"));
 
+        world.storage = Optional.empty();
+        world.step();
+        assertThat(only(KubernetesAction.CreateMember.class, world.step())).isEmpty();
+
         world.storage = Optional.of(Storage.of("2Gi"));
         assertThat(only(KubernetesAction.CreateMember.class, world.step())).hasSize(1);
     }

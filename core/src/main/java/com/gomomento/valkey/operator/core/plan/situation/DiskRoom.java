@@ -52,7 +52,7 @@ public final class DiskRoom {
      */
     public static Optional<String> obstacleToChangeMembers(Predicate<Member> stays, Situation situation) {
         long wanted =
-                situation.declaration().details().storage().map(Storage::bytes).orElse(Long.MAX_VALUE);
+                situation.declaration().details().storage().map(Storage::bytes).orElse(0L);
         return situation.live().stream()
                 .filter(member ->
                         stays.test(member) && !situation.spec().reach().isStandalone())

@@ -215,7 +215,8 @@ final class Phases {
 
     Outcome execute(Plan plan, Observation observation, boolean allowed) {
         Results results = allowed
-                ? new Execution(context, kubernetes, inForce, observation).run(plan, plannedAt)
+                ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
+                        .run(plan, plannedAt)
                 : new Results(new LinkedHashMap<>());
         return new Outcome(results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
     }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} has the last word on those that may have become harmful. */
@@ -31,9 +33,16 @@ public final class Execution {
     private final KubernetesPort kubernetes;
     private final ClusterDeclaration cluster;
     private final Observation observation;
+    private final ChangeGate gate;
     private final SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
 
-    public Execution(Context context, KubernetesPort kubernetes, ClusterDeclaration cluster, Observation observation) {
+    public Execution(
+            Context context,
+            KubernetesPort kubernetes,
+            ClusterDeclaration cluster,
+            Observation observation,
+            ChangeGate gate) {
+        this.gate = gate;
         this.context = context;
         this.kubernetes = kubernetes;
         this.cluster = cluster;
@@ -48,8 +57,7 @@ public final class Execution {
                 case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
                 case KubernetesAction _ -> write(as(KubernetesAction.class, batch));
                 case ResizePod _ -> collect(batch, kubernetes.resize(cluster, as(ResizePod.class, batch)));
-                case ClientAction _ ->
-                    collect(batch, kubernetes.writeForClients(cluster, as(ClientAction.class, batch)));
+                case ClientAction _ -> writeForClients(as(ClientAction.class, batch));
                 case VolumeAction.Delete _ ->
                     as(VolumeAction.Delete.class, batch).forEach(this::delete);
                 case VolumeAction _ -> collect(batch, volumes().run(cluster, as(VolumeAction.class, batch)));
@@ -80,6 +88,29 @@ public final class Execution {
             }
         }
         collect(others, kubernetes.execute(cluster, others));
+    }
+
+    /** With an outdated spec, a Service would be opened again while another operator lets clients in without a password. */
+    private void writeForClients(List<ClientAction> batch) {
+        List<ClientAction> outdated = batch.stream()
+                .filter(action -> exposes(action) && !gate.isOpenOnFreshInputs())
+                .toList();
+        outdated.forEach(action -> results.put(action, new ActionResult.AlreadyDone()));
+        List<ClientAction> writes =
+                batch.stream().filter(action -> !outdated.contains(action)).toList();
+        collect(writes, kubernetes.writeForClients(cluster, writes));
+    }
+
+    private boolean exposes(ClientAction action) {
+        return action instanceof ClientAction.Write(ClientObject.Service service, Optional<String> _)
+                && service.options().isExposed()
+                && observation
+                        .kubernetes()
+                        .details()
+                        .clientObjects()
+                        .flatMap(seen -> seen.service(service.name()))
+                        .filter(there -> there.options().isExposed())
+                        .isEmpty();
     }
 
     /** Deletes one pod after the other, because the last look at the servers gets old while the API server lets a deletion wait. */

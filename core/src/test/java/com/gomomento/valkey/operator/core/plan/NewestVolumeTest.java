@@ -379,6 +379,21 @@ class NewestVolumeTest {
     }
 
     @Test
+    void aPrimarysVolumeStartsBesideAnOwnerOfItsShardThatHasOnlyOtherSlots() {
+        SceneNode other = scene.node(2, 0);
+        replica.succeeds(other, scene.nextEpoch());
+        scene.node(2, 1).follows = Optional.empty();
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(16);
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
+        assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.CURRENT);
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
     void theChosenVolumesPositionIsNotedBeforeAnotherPowerCutCanEmptyItsNodesFile() {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));

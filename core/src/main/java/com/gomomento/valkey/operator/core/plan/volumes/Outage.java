@@ -58,28 +58,44 @@ record Outage(
                 .forEach((id, volumes) -> {
                     Optional<Shard> shard =
                             Optional.ofNullable(situation.shards().get(id));
+                    List<Member> members = shard.map(Shard::members).orElse(List.of());
                     if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation))
                             .isEmpty()) {
-                        List<Member> members = shard.map(Shard::members).orElse(List.of());
-                        List<Candidate> candidates = volumes.stream()
-                                .map(volume -> Candidate.of(volume, situation))
+                        outages.add(of(members, volumes, skips, situation));
+                        return;
+                    }
+                    List<Volume> displaced = volumes.stream()
+                            .filter(volume -> !skips.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                            .toList();
+                    if (!displaced.isEmpty()) {
+                        List<Member> users = members.stream()
+                                .filter(member -> situation
+                                        .cluster()
+                                        .volumes()
+                                        .of(member)
+                                        .filter(displaced::contains)
+                                        .isPresent())
                                 .toList();
-                        List<Candidate> own = StrayVolumes.without(candidates, situation);
-                        outages.add(new Outage(
-                                id,
-                                members,
-                                candidates,
-                                own,
-                                members.stream()
-                                        .filter(member -> isStarting(member, situation))
-                                        .findFirst(),
-                                own.stream()
-                                        .filter(candidate -> candidate.isUsable() && !skips.has(candidate.volume()))
-                                        .max(Candidate.BY_DATA)
-                                        .map(best -> UnnotedHeirs.orElse(best, own, skips, situation))));
+                        outages.add(of(users, displaced, skips, situation));
                     }
                 });
         return outages;
+    }
+
+    private static Outage of(List<Member> members, List<Volume> volumes, Skips skips, Situation situation) {
+        List<Candidate> candidates =
+                volumes.stream().map(volume -> Candidate.of(volume, situation)).toList();
+        List<Candidate> own = StrayVolumes.without(candidates, situation);
+        return new Outage(
+                volumes.getFirst().shard(),
+                members,
+                candidates,
+                own,
+                members.stream().filter(member -> isStarting(member, situation)).findFirst(),
+                own.stream()
+                        .filter(candidate -> candidate.isUsable() && !skips.has(candidate.volume()))
+                        .max(Candidate.BY_DATA)
+                        .map(best -> UnnotedHeirs.orElse(best, own, skips, situation)));
     }
 
     private static boolean mayHaveData(Volume volume, Situation situation) {

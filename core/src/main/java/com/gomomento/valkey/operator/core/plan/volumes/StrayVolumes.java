@@ -1,8 +1,14 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds volumes with the data of another shard. Somebody had their server follow that shard, and all servers ended before the
@@ -18,6 +24,30 @@ final class StrayVolumes {
                 .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
+    }
+
+    /**
+     * True if a primary's volume has slots that nobody serves or copies, while its shard has an owner with other slots. That owner was a
+     * stray and has been promoted. The shard then needs a second primary, until the slots have moved.
+     */
+    static boolean isDisplaced(Volume volume, Situation situation) {
+        return VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                && VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT
+                && Optional.ofNullable(situation.shards().get(volume.shard()))
+                        .flatMap(Shard::owner)
+                        .isPresent()
+                && VolumeNotes.position(volume)
+                        .filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
+                        .isPresent();
+    }
+
+    private static boolean isAbandoned(SlotSet slots, Situation situation) {
+        return !slots.isEmpty()
+                && !slots.intersects(situation.missing().servedInAll())
+                && situation.live().stream()
+                        .filter(Member::holdsCopy)
+                        .flatMap(member -> member.follows().stream())
+                        .noneMatch(primary -> situation.believedSlots(primary).intersects(slots));
     }
 
     /** True if another volume of the shard has only slots that this one lacks. */

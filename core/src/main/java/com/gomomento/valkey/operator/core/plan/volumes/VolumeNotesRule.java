@@ -82,6 +82,7 @@ public final class VolumeNotesRule implements Rule {
         if (user.isEmpty()
                 && VolumeNotes.standing(volume) != Standing.SKIPPED
                 && isOutranked(volume, situation)
+                && !StrayVolumes.isDisplaced(volume, situation)
                 && !mayBeElected(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }

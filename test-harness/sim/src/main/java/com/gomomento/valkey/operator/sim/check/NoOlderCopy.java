@@ -20,7 +20,14 @@ public final class NoOlderCopy extends Invariant {
     /** By then, each operator has had a step in which it could write the status. */
     private static final long TOLD_WITHIN_MILLIS = 40_000;
 
+    private record Begun(String operator, String volume) {}
+
     private final SyncedWrites synced;
+
+    /** Who has started which volume, by the UID of the pod. */
+    private final Map<String, Begun> begun = new TreeMap<>();
+
+    private String operator = "";
 
     /** When a cluster first served less than a user's skip or an unfinished first file had put at risk, by its UID. */
     private final Map<String, Long> lostAtMillis = new TreeMap<>();
@@ -32,11 +39,19 @@ public final class NoOlderCopy extends Invariant {
     }
 
     @Override
+    public void acting(String name) {
+        operator = name;
+    }
+
+    @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         if (verb == WriteListener.Verb.CREATE && after.content() instanceof Content.Pod pod) {
             Optional.ofNullable(pod.annotations().get(Start.ANNOTATION))
                     .flatMap(Start::parse)
-                    .ifPresent(start -> checkNoLiveCopy(after, start));
+                    .ifPresent(start -> {
+                        checkNoLiveCopy(after, start);
+                        begun.put(after.uid(), new Begun(operator, start.volume()));
+                    });
         }
     }
 
@@ -45,14 +60,38 @@ public final class NoOlderCopy extends Invariant {
             boolean leads =
                     other.server().ownSlots().intersects(start.position().slots())
                             && !other.server().keys().isEmpty();
-            boolean follows = other.server().hasCopy() && hasKeysOf(start, other) && !truth().isIsolated(other);
+            boolean follows = other.server().hasCopy()
+                    && hasKeysOf(start, other)
+                    && !isStray(other)
+                    && !truth().isIsolated(other);
             check(
-                    !other.shard().equals(pod.pod().shard()) || !truth().podStays(other) || !(leads || follows),
+                    !other.shard().equals(pod.pod().shard())
+                            || !truth().podStays(other)
+                            || !(leads || follows)
+                            || isRace(other, start),
                     () -> "an operator starts volume " + start.volume() + " while " + other + " has a live copy");
         }
     }
 
-    /** Somebody may have made a replica follow another shard. */
+    /** An operator may not have seen yet that another has started the same volume. Its pod then finds the files changed, and stops. */
+    private boolean isRace(Roster.Instance other, Start start) {
+        Begun first = begun.get(other.podUid());
+        return first != null
+                && !first.operator().equals(operator)
+                && first.volume().equals(start.volume());
+    }
+
+    /** A replica that somebody has made follow another shard keeps its old keys until its first sync. */
+    private boolean isStray(Roster.Instance replica) {
+        return replica.server()
+                .report()
+                .self()
+                .primary()
+                .flatMap(truth().roster()::find)
+                .filter(primary -> !primary.shard().equals(replica.shard()))
+                .isPresent();
+    }
+
     private static boolean hasKeysOf(Start start, Roster.Instance replica) {
         return replica.server().keys().keySet().stream()
                 .anyMatch(name -> start.position().slots().contains((int) (name >>> 32)));

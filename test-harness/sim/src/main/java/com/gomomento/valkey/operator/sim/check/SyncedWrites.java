@@ -110,7 +110,7 @@ public final class SyncedWrites {
 
     /**
      * True if an unused volume of a replica's shard is complete, and the replica has never been in sync with its primary, follows one that
-     * was replaced, or was promoted and has nothing that the volume lacks.
+     * was replaced or is another shard's, or was promoted and has nothing that the volume lacks.
      */
     boolean isBehindAVolume(Roster.Instance replica) {
         Server server = replica.server();
@@ -120,7 +120,7 @@ public final class SyncedWrites {
                 .filter(primary -> !server.hasCopy()
                         || truth.roster()
                                 .find(primary)
-                                .filter(this::wasReplaced)
+                                .filter(lead -> wasReplaced(lead) || !sameShard(lead, replica))
                                 .isPresent())
                 .isPresent();
         return claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()

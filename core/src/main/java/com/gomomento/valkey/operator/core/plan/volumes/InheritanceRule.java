@@ -14,8 +14,11 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,8 +74,9 @@ public final class InheritanceRule implements Rule {
         draft.volumes().inherit();
         // A cluster may have been deleted while it took over volumes. Only the ones that it got tell of that, so they
         // come last.
+        Set<String> succeeded = succeeded(left);
         List<Volume> passedOver = left.stream()
-                .filter(volume -> wasSucceeded(formerCluster(volume), left))
+                .filter(volume -> succeeded.contains(formerCluster(volume)))
                 .toList();
         refusal(left, situation)
                 .ifPresentOrElse(
@@ -80,11 +84,12 @@ public final class InheritanceRule implements Rule {
                         () -> takeOver(passedOver.isEmpty() ? left : passedOver, situation, draft));
     }
 
-    /** True if a later cluster has taken over some volumes of this one, and has left them, too. */
-    private static boolean wasSucceeded(String clusterUid, List<Volume> left) {
+    /** Returns the UIDs of the clusters from which a later cluster has taken over some volumes, and has left them, too. */
+    private static Set<String> succeeded(List<Volume> left) {
         return left.stream()
-                .anyMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY)
-                        && VolumeNotes.text(volume, VolumeNotes.LEFT_BY).equals(clusterUid));
+                .filter(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY))
+                .map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY))
+                .collect(Collectors.toSet());
     }
 
     /** The volumes are all that is left of a deleted cluster, so they tell the next one which backups hold their data. */
@@ -118,7 +123,7 @@ public final class InheritanceRule implements Rule {
                         situation.cluster().volumes().own().stream()
                                 .map(volume -> VolumeNotes.text(volume, VolumeNotes.LEFT_BY)))
                 .distinct()
-                .filter(uid -> !wasSucceeded(uid, left))
+                .filter(Predicate.not(succeeded(left)::contains))
                 .count();
         if (clusters > 1) {
             return Optional.of(clusters

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -111,7 +112,8 @@ public final class BlastRadius extends Invariant {
         deleted(verb, before)
                 .filter(process -> before.pod().state().ready()
                         && process.server().awakeFor(UNSEEN_MILLIS)
-                        && !truth().cutOff(process))
+                        && !truth().cutOff(process)
+                        && !makesRoom(process))
                 .ifPresent(process -> disrupt(
                         process, Optional.empty(), "deletes pod " + before.key().name()));
     }
@@ -186,6 +188,21 @@ public final class BlastRadius extends Invariant {
                                 .flatMap(heir -> heir.server().report().self().primary())
                                 .equals(Optional.of(handover.primary())))
                         .isPresent();
+    }
+
+    /** True if a replica goes so that a shard without a live copy can start from its volume. That may be what the quorum lacks. */
+    private boolean makesRoom(Roster.Instance process) {
+        return !owns(process)
+                && truth().api().list(Kind.CLAIM).stream()
+                        .filter(claim -> shard(
+                                        process.clusterUid(),
+                                        claim.claim().shard().index())
+                                .stream()
+                                .noneMatch(BlastRadius::owns))
+                        .anyMatch(claim -> claim.claim()
+                                .annotations()
+                                .getOrDefault(Markers.PREFIX + "room-made", "")
+                                .startsWith(process.podUid() + " "));
     }
 
     private boolean surplus(Stored cluster, Roster.Instance process) {

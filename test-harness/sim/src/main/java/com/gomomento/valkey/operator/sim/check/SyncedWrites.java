@@ -202,10 +202,12 @@ public final class SyncedWrites {
                 .filter(this::isSkipped)
                 .flatMap(claim -> disk(claim).stream())
                 .toList();
+        boolean anyGivenStays =
+                truth.api().list(Kind.CLAIM).stream().anyMatch(claim -> isSkipped(claim) && !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
             if (debt.disk.filter(kept::contains).isEmpty()) {
-                if (isDeleted(debt) && (given.isEmpty() || !wantsVolumes(cluster))) {
+                if (isDeleted(debt) && (!anyGivenStays || !wantsVolumes(cluster))) {
                     debt.atRisk = 0;
                 } else if (debt.disk.filter(given::contains).isPresent()) {
                     debt.atRisk = Math.max(debt.atRisk, debt.version);

@@ -96,6 +96,20 @@ class ModulesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReplicaWithoutTheModuleDoesNotWaitForAnOutdatedSuccessorToGetIt(boolean hasModule) {
+        wish(JSON);
+        runs(primary, JSON, "json");
+        runs(replica, "", hasModule ? new String[] {"json"} : new String[0]);
+        replica.template = Optional.of("0123456789abcdef");
+        SceneNode successor = scene.add(0, 1).joinedUnder(primary);
+        successor.replaces = Optional.of(replica.name);
+        runs(successor, "");
+
+        assertThat(actions(plan(), KubernetesAction.DeletePod.class)).hasSize(hasModule ? 0 : 1);
+    }
+
     @Test
     void theBuiltInEngineOfOneServerIsNoDifference() {
         runs(primary, "", "lua");

@@ -164,6 +164,13 @@ public final class RetireRule implements Rule {
         }
     }
 
+    /** An outdated successor never gets the module. It is no worse than the old member, and is replaced in its turn. */
+    private static boolean lackTheSameModules(Member old, Member successor, Member owner, Situation situation) {
+        return !situation.inputs().isUpToDate(successor)
+                && !ModuleFit.lacking(old, owner).isEmpty()
+                && ModuleFit.lacking(successor, old).isEmpty();
+    }
+
     /** Returns what has to come before a successor and its shard can do without the member that it replaces. */
     private static Optional<String> obstacle(Shard shard, Member old, Member successor, Situation situation) {
         Optional<Member> serving = situation.primaryOf(shard).filter(owner -> owner.serves() && !owner.is(old));
@@ -176,6 +183,7 @@ public final class RetireRule implements Rule {
         }
         return old.live()
                 ? ModuleFit.obstacle(successor, owner, situation)
+                        .filter(_ -> !lackTheSameModules(old, successor, owner, situation))
                         .or(() -> OutsideClients.obstacle(successor, old, situation))
                         .or(() -> missingCopy(shard, old, owner, situation))
                 : Optional.empty();

@@ -100,6 +100,8 @@ public final class InvalidIsInert extends Invariant {
             return;
         }
         String owner = after.owner().orElse("");
+        // The last server may have ended since the spec was changed.
+        truth().cluster(owner).ifPresent(this::note);
         Set<String> known = Optional.ofNullable(lastUsable.get(owner))
                 .map(cluster -> usable.get(cluster.key().name()))
                 .orElse(Set.of());

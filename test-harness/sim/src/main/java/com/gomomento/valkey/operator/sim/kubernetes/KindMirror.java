@@ -47,6 +47,12 @@ final class KindMirror {
         return all.get();
     }
 
+    /** True if this operator has neither seen the object nor heard that it is gone. */
+    boolean isUnknown(ObjectKey key, String uid) {
+        return !gone.containsKey(uid)
+                && get(key).filter(object -> object.uid().equals(uid)).isEmpty();
+    }
+
     /** The watch reported a change. */
     void observed(ApiServer.Change change) {
         Stored object = change.object();

@@ -38,8 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -58,6 +60,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final SimVolumePort volumes;
     private final Optional<SimObjectPort> objects;
     private final Optional<SharedChanges> shared;
+    private final Set<String> sought = new TreeSet<>();
 
     /** Creates the port for the operator process with this {@code life}. */
     public SimKubernetesPort(
@@ -83,11 +86,28 @@ public final class SimKubernetesPort implements KubernetesPort {
     @Override
     public Snapshot observe(ClusterKey key) {
         Check.that(mirror.ready(), "observed before everything was listed");
+        mirror.get(ObjectKey.cluster(key)).ifPresent(cluster -> fetchLatePods(key, cluster));
         return mirror.get(ObjectKey.cluster(key))
                 .<Snapshot>map(cluster -> objects.isPresent()
                         ? objects.get().observe(cluster, () -> present(key, cluster))
                         : present(key, cluster))
                 .orElseGet(Gone::new);
+    }
+
+    /** Like the real adapter, asks once for a pod that a ValkeyNode names and that the watch has not shown. */
+    private void fetchLatePods(ClusterKey key, Stored cluster) {
+        for (Stored record : mirror.ownedBy(Kind.NODE, cluster.uid())) {
+            ObjectKey pod = ObjectKey.pod(key, new NodeName(record.key().name()));
+            Optional<String> uid = record.node()
+                    .status()
+                    .podUid()
+                    .filter(named -> mirror.of(Kind.POD).isUnknown(pod, named) && sought.add(named));
+            if (uid.isPresent()
+                    && client.get(pod) instanceof Reply.Found(Stored found)
+                    && found.uid().equals(uid.get())) {
+                mirror.of(Kind.POD).written(found);
+            }
+        }
     }
 
     @Override

@@ -236,6 +236,22 @@ class NewestVolumeTest {
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
     }
 
+    @ParameterizedTest
+    @CsvSource({"REPLICA, 1, true", "REPLICA, 0, false", "PRIMARY, 1, false"})
+    void aReplicaThatWasElectedUnseenAndWroteLastStartsDespiteTheRaisedEpochOfItsPrimary(
+            Role noted, int writtenAfterSeconds, boolean starts) {
+        world.kill(List.of(primary, replica));
+        world.note(replica, noted, primary.epoch, primary.slots);
+        world.reread(primary, files -> files.stoodAt(Role.PRIMARY, 13, primary.slots));
+        world.reread(replica, files -> {
+            files.stoodAt(Role.PRIMARY, 7, primary.slots);
+            files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
+        });
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
+    }
+
     @Test
     void ofTwoReplicasTheOneThatWroteLastStarts() {
         SceneNode second = scene.add(0, 2).joinedUnder(primary);

@@ -135,6 +135,10 @@ public final class RecoveryRule implements Rule {
                 best.nodes()
                         .ifPresent(nodes -> draft.volumes()
                                 .note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position())));
+                // The new note of its position no longer tells that.
+                if (best.nodes().isPresent() && UnnotedHeirs.wasPromotedUnseen(best)) {
+                    draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
+                }
                 LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
             });

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -15,7 +16,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>A power cut has left its {@code nodes.conf} unreadable. It may empty every such file, so an unreadable one alone proves nothing.
- *   <li>The replica was elected and has ended behind a cut. The operator has seen only the old primary, and has noted the volume as superseded.
+ *   <li>The replica was elected and has ended behind a cut. The operator has seen only the old primary, and has raised its epoch or noted
+ *       the volume as superseded.
  * </ol>
  */
 final class UnnotedHeirs {
@@ -31,25 +33,36 @@ final class UnnotedHeirs {
         return candidates.stream()
                 .filter(other ->
                         other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skips.has(other.volume()))
-                .filter(other ->
-                        other.isSuperseded() ? hasOutvoted(other, best) : seemsPromoted(other, best, situation))
+                .filter(other -> hasOutvoted(other, best) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnnotedHeirs::writtenAt))
                 .orElse(best);
     }
 
     private static boolean seemsPromoted(Candidate other, Candidate best, Situation situation) {
         return other.nodes().isEmpty()
+                && !other.isSuperseded()
                 && writtenAt(other).isAfter(writtenAt(best))
                 && (VolumeNotes.standing(other.volume()) == VolumeNotes.Standing.HEIR
                         || electionHasNoKnownWinner(situation));
     }
 
+    /** A superseded volume with a lower epoch is of a side that was given up. The old primary may have served again since. */
     private static boolean hasOutvoted(Candidate other, Candidate best) {
-        return other.led()
-                && best.isOfPrimary()
-                && other.epoch() > best.epoch()
-                && other.slots().equals(best.slots())
-                && !writtenAt(best).isAfter(writtenAt(other));
+        if (!other.led() || !best.isOfPrimary() || !other.slots().equals(best.slots())) {
+            return false;
+        }
+        return other.isSuperseded()
+                ? other.epoch() > best.epoch() && !writtenAt(best).isAfter(writtenAt(other))
+                : wasPromotedUnseen(other) && writtenAt(other).isAfter(writtenAt(best));
+    }
+
+    /** True if the operator has known a primary's volume only as that of a replica. */
+    static boolean wasPromotedUnseen(Candidate candidate) {
+        return candidate.isOfPrimary()
+                && (VolumeNotes.standing(candidate.volume()) == VolumeNotes.Standing.HEIR
+                        || VolumeNotes.position(candidate.volume())
+                                .filter(noted -> noted.role() == Role.REPLICA)
+                                .isPresent());
     }
 
     private static Instant writtenAt(Candidate candidate) {

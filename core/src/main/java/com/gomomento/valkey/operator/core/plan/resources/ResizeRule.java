@@ -162,6 +162,7 @@ public final class ResizeRule implements Rule {
             size.change(InPlaceResize.wanted(pod, situation));
         } else if (!copied
                 && !situation.shardOf(member).isReplacing()
+                && !awaitsItsMaxmemory(member, situation)
                 // If only the size differs, its Kubernetes node has no room for it yet, and the kubelet goes on trying.
                 && !situation.inputs().differsInSizeOnly(member)) {
             new OwnSize(
@@ -173,6 +174,14 @@ public final class ResizeRule implements Rule {
                             draft)
                     .keep();
         }
+    }
+
+    /** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
+    private static boolean awaitsItsMaxmemory(Member member, Situation situation) {
+        return situation.basis() != Situation.Basis.DECLARED
+                && CopyRoom.noted(member.pod().orElseThrow()) > 0
+                && member.answer().orElseThrow().memory().maxBytes()
+                        < ShardMemory.limits(member, situation).orElseThrow().maxmemoryAsMade();
     }
 
     /** Says how much memory a copy lacks, if Kubernetes does not give it. */

@@ -119,6 +119,23 @@ class RealLimitsTest {
         assertThat(primary.annotations.orElseThrow()).containsEntry(Markers.FOLLOWS_LIMITS, "");
     }
 
+    /** The command of a second operator arrives after the first has undone its own. A value that a person has set stays. */
+    @Test
+    void aLateCommandThatLowersMaxmemoryIsUndone() {
+        make();
+        admit(60, replica);
+        settle();
+        admit(100, replica);
+        settle();
+
+        primary.maxBytes = share(60);
+        replica.maxBytes = share(50);
+        settle();
+
+        assertThat(primary.maxBytes).isEqualTo(share(100));
+        assertThat(replica.maxBytes).isEqualTo(share(50));
+    }
+
     @Test
     void moreMemoryIsUsedOnceAllPodsOfTheShardHaveIt() {
         make();

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Gap: somebody else has set a pod's memory limit, and {@code maxmemory} does not fit it.
@@ -67,8 +68,16 @@ public final class MaxmemoryRule implements Rule {
                 || wanted != own
                 || ShardMemory.differs(shard, situation)
                 || !ShardMemory.isComplete(shard, situation);
+        Map<String, String> notes = new TreeMap<>();
         if (follows != RunningDirectives.followsLimits(pod)) {
-            MemberSize.note(pod, Map.of(Markers.FOLLOWS_LIMITS, follows ? "true" : ""), draft);
+            notes.put(Markers.FOLLOWS_LIMITS, follows ? "true" : "");
+        }
+        if (wanted < Math.min(own, present)
+                && !Long.toString(wanted).equals(pod.annotations().get(ShardMemory.LOWERED_TO))) {
+            notes.put(ShardMemory.LOWERED_TO, Long.toString(wanted));
+        }
+        if (!notes.isEmpty()) {
+            MemberSize.note(pod, notes, draft);
         }
         if (present > wanted) {
             draft.keepEmpty(member.name());

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  * its own {@code maxmemory} and holds all that its primary has. So the smallest pod of a shard decides for all.
  */
 public final class ShardMemory {
+
+    /** On a pod: the bytes to which the operator has last lowered its server's {@code maxmemory} for the sake of real limits. It stays. */
+    public static final String LOWERED_TO = Markers.PREFIX + "maxmemory-lowered-to";
 
     private ShardMemory() {}
 
@@ -45,7 +49,20 @@ public final class ShardMemory {
     /** True if the real limits decide a member's {@code maxmemory}, or have done so and it is yet to get that of the spec back. */
     public static boolean follows(Member member, Situation situation) {
         return member.pod().filter(RunningDirectives::followsLimits).isPresent()
-                || differs(situation.shardOf(member), situation);
+                || differs(situation.shardOf(member), situation)
+                || wasLoweredLate(member, situation);
+    }
+
+    /** A command that lowers {@code maxmemory} may arrive after its reason has gone, and after another operator has undone an earlier one. */
+    private static boolean wasLoweredLate(Member member, Situation situation) {
+        return member.live()
+                && member.pod()
+                        .filter(pod -> Long.toString(present(member))
+                                .equals(pod.annotations().get(LOWERED_TO)))
+                        .filter(pod -> PodLimits.noted(pod) == 0)
+                        .flatMap(_ -> limits(member, situation))
+                        .filter(limits -> present(member) < limits.maxmemory())
+                        .isPresent();
     }
 
     /** True if a shard has as many live members as the spec asks for, so that the size of each pod is known. */

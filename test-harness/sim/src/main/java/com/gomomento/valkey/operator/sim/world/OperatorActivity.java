@@ -34,6 +34,9 @@ final class OperatorActivity {
         Invariants invariants = world.invariants();
         WriteListener writes = (verb, before, after) -> {
             effectiveWrites++;
+            if (after.key().kind() == Kind.CLUSTER && tellsOfAFullServer(after) && !tellsOfAFullServer(before)) {
+                writesThatFollowLoad++;
+            }
             trace.tell(name, verb + " " + before.key() + (after.key().kind() == Kind.CLUSTER ? statusOf(after) : ""));
             world.count("write " + verb + " " + before.key().kind());
             invariants.acting(name);
@@ -97,6 +100,14 @@ final class OperatorActivity {
         return action instanceof ValkeyAction.SetDirectives set
                 && Set.of("repl-diskless-sync-delay", VolumeDirectives.REWRITE_FROM)
                         .containsAll(set.changes().keySet());
+    }
+
+    private static boolean tellsOfAFullServer(Stored cluster) {
+        return cluster.cluster()
+                .status()
+                .flatMap(status -> status.condition("NeedsAttention"))
+                .filter(condition -> condition.message().contains("has reached maxmemory"))
+                .isPresent();
     }
 
     private static String statusOf(Stored cluster) {

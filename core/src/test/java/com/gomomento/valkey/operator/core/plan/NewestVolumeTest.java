@@ -90,17 +90,6 @@ class NewestVolumeTest {
     }
 
     @Test
-    void aReplicaThatFollowsAnotherShardIsNoLiveCopy() {
-        replica.follows = Optional.of(scene.node(1, 0));
-        world.kill(List.of(primary));
-
-        Plan plan = world.stepAfter(16);
-
-        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
-        assertThat(plan.status().loss()).isEmpty();
-    }
-
-    @Test
     void aReplicasVolumeIsWaitedForIfALivePrimaryHasSeenTheSlotsLeaveTheOldPrimary() {
         world.kill(List.of(primary, replica));
         world.away(replica);
@@ -344,69 +333,6 @@ class NewestVolumeTest {
         world.note(replica, standing);
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
-    }
-
-    @Test
-    void aVolumeThatHasCopiedAnotherShardDoesNotStartDespiteItsHigherEpoch() {
-        replica.follows = Optional.of(scene.node(2, 0));
-        world.kill(scene.nodes);
-
-        Plan plan = world.step();
-
-        assertThat(starts(plan).getFirst().volume()).isEqualTo(volumeOf(primary));
-        assertThat(starts(plan).getFirst().position().slots()).isEqualTo(primary.slots);
-        assertThat(plan.status().loss()).isEmpty();
-    }
-
-    @Test
-    void aVolumeThatHasCopiedAnotherShardDoesNotStartWhileTheShardsOwnIsOutOfReach() {
-        replica.follows = Optional.of(scene.node(2, 0));
-        world.kill(scene.nodes);
-        world.away(primary);
-
-        Plan plan = world.stepAfter(21);
-
-        assertThat(startedVolumes(plan)).doesNotContain(volumeOf(replica));
-        assertThat(said(plan)).contains("waits for volume " + volumeOf(primary));
-    }
-
-    @Test
-    void aVolumeThatHasLedAnotherShardDoesNotStartAfterThatShardHasANewPrimary() {
-        SceneNode other = scene.node(2, 0);
-        other.epoch = 10;
-        scene.node(2, 1).epoch = 10;
-        world.kill(scene.nodes);
-        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, other.slots));
-
-        Plan plan = world.step();
-
-        assertThat(startedVolumes(plan)).contains(volumeOf(primary)).doesNotContain(volumeOf(replica));
-        assertThat(plan.status().loss()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"9, true", "3, false"})
-    void aPromotedReplicaWithOtherSlotsCountsUnlessAnotherShardHasTheSameSlotsAndEpoch(long epoch, boolean sameSlots) {
-        SlotSet theirs = scene.node(2, 0).slots;
-        world.kill(scene.nodes);
-        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, epoch, sameSlots ? theirs : theirs.first(5)));
-
-        assertThat(startedVolumes(world.step())).contains(volumeOf(replica));
-    }
-
-    @Test
-    void aPrimarysVolumeStartsBesideAnOwnerOfItsShardThatHasOnlyOtherSlots() {
-        SceneNode other = scene.node(2, 0);
-        replica.succeeds(other, scene.nextEpoch());
-        scene.node(2, 1).follows = Optional.empty();
-        world.kill(List.of(primary));
-
-        Plan plan = world.stepAfter(16);
-
-        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
-        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
-        assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.CURRENT);
-        assertThat(plan.status().loss()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -55,31 +56,28 @@ record Outage(
         situation.cluster().volumes().own().stream()
                 .filter(volume -> mayHaveData(volume, situation))
                 .collect(Collectors.groupingBy(Volume::shard, TreeMap::new, Collectors.toList()))
-                .forEach((id, volumes) -> {
-                    Optional<Shard> shard =
-                            Optional.ofNullable(situation.shards().get(id));
-                    List<Member> members = shard.map(Shard::members).orElse(List.of());
-                    if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation))
-                            .isEmpty()) {
-                        outages.add(of(members, volumes, skips, situation));
-                        return;
-                    }
-                    List<Volume> displaced = volumes.stream()
-                            .filter(volume -> !skips.has(volume) && StrayVolumes.isDisplaced(volume, situation))
-                            .toList();
-                    if (!displaced.isEmpty()) {
-                        List<Member> users = members.stream()
-                                .filter(member -> situation
-                                        .cluster()
-                                        .volumes()
-                                        .of(member)
-                                        .filter(displaced::contains)
-                                        .isPresent())
-                                .toList();
-                        outages.add(of(users, displaced, skips, situation));
-                    }
-                });
+                .forEach((id, volumes) -> ofShard(id, volumes, skips, situation).ifPresent(outages::add));
         return outages;
+    }
+
+    /** A shard with a live copy has an outage only of its displaced volumes. */
+    private static Optional<Outage> ofShard(ShardId id, List<Volume> volumes, Skips skips, Situation situation) {
+        Optional<Shard> shard = Optional.ofNullable(situation.shards().get(id));
+        List<Member> members = shard.map(Shard::members).orElse(List.of());
+        if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation)).isEmpty()) {
+            return Optional.of(of(members, volumes, skips, situation));
+        }
+        List<Volume> displaced = volumes.stream()
+                .filter(volume -> !skips.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                .toList();
+        if (displaced.isEmpty()) {
+            return Optional.empty();
+        }
+        Volumes all = situation.cluster().volumes();
+        List<Member> users = members.stream()
+                .filter(member -> all.of(member).filter(displaced::contains).isPresent())
+                .toList();
+        return Optional.of(of(users, displaced, skips, situation));
     }
 
     private static Outage of(List<Member> members, List<Volume> volumes, Skips skips, Situation situation) {

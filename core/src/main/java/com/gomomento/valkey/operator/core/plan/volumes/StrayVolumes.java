@@ -3,12 +3,10 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Finds volumes with the data of another shard. Somebody had their server follow that shard, and all servers ended before the
@@ -33,9 +31,7 @@ final class StrayVolumes {
     static boolean isDisplaced(Volume volume, Situation situation) {
         return VolumeNotes.has(volume, VolumeNotes.COMPLETE)
                 && VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT
-                && Optional.ofNullable(situation.shards().get(volume.shard()))
-                        .flatMap(Shard::owner)
-                        .isPresent()
+                && VolumeNotesRule.owner(volume, situation).isPresent()
                 && VolumeNotes.position(volume)
                         .filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
                         .isPresent();

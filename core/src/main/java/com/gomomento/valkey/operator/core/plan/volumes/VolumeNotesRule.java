@@ -82,7 +82,6 @@ public final class VolumeNotesRule implements Rule {
         if (user.isEmpty()
                 && VolumeNotes.standing(volume) != Standing.SKIPPED
                 && isOutranked(volume, situation)
-                && !StrayVolumes.isDisplaced(volume, situation)
                 && !mayBeElected(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
         }
@@ -142,18 +141,20 @@ public final class VolumeNotesRule implements Rule {
                 .isPresent();
     }
 
-    /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data. */
+    /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data, and the data is not displaced. */
     static boolean isOutranked(Volume volume, Situation situation) {
         long noted = VolumeNotes.position(volume)
                 .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))
                 .map(Position::epoch)
                 .orElse(0L);
         return owner(volume, situation)
-                .filter(owner -> owner.self().orElseThrow().epoch().value() >= noted)
-                .isPresent();
+                        .filter(owner -> owner.self().orElseThrow().epoch().value() >= noted)
+                        .isPresent()
+                && !StrayVolumes.isDisplaced(volume, situation);
     }
 
-    private static Optional<Member> owner(Volume volume, Situation situation) {
+    /** Returns the live primary of a volume's shard. */
+    static Optional<Member> owner(Volume volume, Situation situation) {
         return Optional.ofNullable(situation.shards().get(volume.shard())).flatMap(Shard::owner);
     }
 }

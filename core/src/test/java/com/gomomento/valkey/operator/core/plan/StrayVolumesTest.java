@@ -1,0 +1,100 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Somebody has made a replica follow another shard. Neither it nor its volume stands in for its own shard's data (S29). */
+class StrayVolumesTest {
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    @Test
+    void aReplicaThatFollowsAnotherShardIsNoLiveCopy() {
+        replica.follows = Optional.of(scene.node(1, 0));
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(16);
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatHasCopiedAnotherShardDoesNotStartDespiteItsHigherEpoch() {
+        replica.follows = Optional.of(scene.node(2, 0));
+        world.kill(scene.nodes);
+
+        Plan plan = world.step();
+
+        assertThat(starts(plan).getFirst().volume()).isEqualTo(volumeOf(primary));
+        assertThat(starts(plan).getFirst().position().slots()).isEqualTo(primary.slots);
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
+    void aVolumeThatHasCopiedAnotherShardDoesNotStartWhileTheShardsOwnIsOutOfReach() {
+        replica.follows = Optional.of(scene.node(2, 0));
+        world.kill(scene.nodes);
+        world.away(primary);
+
+        Plan plan = world.stepAfter(21);
+
+        assertThat(startedVolumes(plan)).doesNotContain(volumeOf(replica));
+        assertThat(said(plan)).contains("waits for volume " + volumeOf(primary));
+    }
+
+    @Test
+    void aVolumeThatHasLedAnotherShardDoesNotStartAfterThatShardHasANewPrimary() {
+        SceneNode other = scene.node(2, 0);
+        other.epoch = 10;
+        scene.node(2, 1).epoch = 10;
+        world.kill(scene.nodes);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, other.slots));
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).contains(volumeOf(primary)).doesNotContain(volumeOf(replica));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, true", "3, false"})
+    void aPromotedReplicaWithOtherSlotsCountsUnlessAnotherShardHasTheSameSlotsAndEpoch(long epoch, boolean sameSlots) {
+        SlotSet theirs = scene.node(2, 0).slots;
+        world.kill(scene.nodes);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, epoch, sameSlots ? theirs : theirs.first(5)));
+
+        assertThat(startedVolumes(world.step())).contains(volumeOf(replica));
+    }
+
+    @Test
+    void aPrimarysVolumeStartsBesideAnOwnerOfItsShardThatHasOnlyOtherSlots() {
+        SceneNode other = scene.node(2, 0);
+        replica.succeeds(other, scene.nextEpoch());
+        scene.node(2, 1).follows = Optional.empty();
+        world.kill(List.of(primary));
+
+        Plan plan = world.stepAfter(16);
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
+        assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.CURRENT);
+        assertThat(plan.status().loss()).isEmpty();
+    }
+}

@@ -198,12 +198,11 @@ public final class SyncedWrites {
                 ? Stream.concat(spared.stream(), claims(cluster).stream().flatMap(claim -> disk(claim).stream()))
                         .toList()
                 : List.of();
-        List<Disk> given = truth.api().list(Kind.CLAIM).stream()
-                .filter(this::isSkipped)
-                .flatMap(claim -> disk(claim).stream())
-                .toList();
-        boolean anyGivenStays =
-                truth.api().list(Kind.CLAIM).stream().anyMatch(claim -> isSkipped(claim) && !claim.terminating());
+        List<Stored> skipped =
+                truth.api().list(Kind.CLAIM).stream().filter(this::isSkipped).toList();
+        List<Disk> given =
+                skipped.stream().flatMap(claim -> disk(claim).stream()).toList();
+        boolean anyGivenStays = skipped.stream().anyMatch(claim -> !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
             if (debt.disk.filter(kept::contains).isEmpty()) {

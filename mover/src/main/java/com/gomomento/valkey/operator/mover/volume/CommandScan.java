@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.volume;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds where the whole commands of an append-only file end. It skips values, and needs one small buffer. */
@@ -14,7 +15,7 @@ final class CommandScan {
     static final long MOST_UNSYNCED = 64L << 20;
 
     /** A disk writes whole sectors, so zeros in place of unwritten data end where a sector does. */
-    private static final int SECTOR = 512;
+    static final int SECTOR = 512;
 
     private static final int END = -1;
     private static final int MOST_DIGITS = 12;
@@ -23,6 +24,7 @@ final class CommandScan {
     private static final long SELECT = 0x73656c656374L;
 
     private final RandomAccessFile file;
+    private final Part part;
     private final long size;
     private final byte[] buffer = new byte[1 << 16];
 
@@ -38,9 +40,17 @@ final class CommandScan {
     private boolean hasData;
     private boolean hasTransactions;
 
-    private CommandScan(RandomAccessFile file, long size) {
+    /** More than one only if a power cut has interrupted the filling of a hole. */
+    private final List<Hole> holes = new ArrayList<>();
+
+    private boolean hadDataBeforeHole;
+    private boolean hasCommandAfterHole;
+    private long powerCutAt = END;
+
+    private CommandScan(RandomAccessFile file, Part part) {
         this.file = file;
-        this.size = size;
+        this.part = part;
+        this.size = part.bytes();
     }
 
     /**
@@ -49,8 +59,9 @@ final class CommandScan {
      * @param tornBytes how much must be cut off, counted from the end of the last file
      * @param hasData true if a command that changes data stays
      * @param hasTransactions true if the files have a transaction, as which a script's writes are logged too
+     * @param holes what must be filled before a server can load the commands that stay
      */
-    record Result(long tornBytes, boolean hasData, boolean hasTransactions) {}
+    record Result(long tornBytes, boolean hasData, boolean hasTransactions, List<Hole> holes) {}
 
     /**
      * Scans the increments as one log. There are several while a rewrite runs. When that begins, the server syncs the previous file in the
@@ -63,26 +74,34 @@ final class CommandScan {
         }
         boolean hasData = false;
         boolean hasTransactions = false;
+        List<Hole> holes = new ArrayList<>();
         for (Part part : increments) {
             later -= part.bytes();
             try (RandomAccessFile file = new RandomAccessFile(part.path().toFile(), "r")) {
-                CommandScan scan = new CommandScan(file, part.bytes());
-                scan.commands();
+                CommandScan scan = new CommandScan(file, part);
+                do {
+                    scan.commands();
+                } while (scan.passesHole());
+                for (Hole hole : scan.holes) {
+                    if (hole.to() < scan.whole) {
+                        holes.add(hole);
+                    }
+                }
                 hasData |= scan.hasData;
                 hasTransactions |= scan.hasTransactions;
                 if (scan.whole < part.bytes()) {
-                    scan.checkTorn(part.name(), later);
-                    return new Result(part.bytes() - scan.whole + later, hasData, hasTransactions);
+                    scan.checkTorn(later);
+                    return new Result(part.bytes() - scan.whole + later, hasData, hasTransactions, holes);
                 }
             }
         }
-        return new Result(0, hasData, hasTransactions);
+        return new Result(0, hasData, hasTransactions, holes);
     }
 
     /** Reads up to the end, or up to the first byte that is wrong. */
     private void commands() throws IOException {
         boolean inTransaction = false;
-        boolean written = false;
+        boolean written = hasData;
         while (true) {
             if (peek() == '#') {
                 if (!annotation()) {
@@ -93,6 +112,11 @@ final class CommandScan {
                 if (name < 0) {
                     return;
                 }
+                if (name == EXEC && !inTransaction && !holes.isEmpty()) {
+                    goBackToHole();
+                    return;
+                }
+                hasCommandAfterHole = !holes.isEmpty();
                 inTransaction = name == MULTI || (inTransaction && name != EXEC);
                 written |= name != SELECT;
                 hasTransactions |= name == EXEC;
@@ -102,6 +126,43 @@ final class CommandScan {
                 hasData = written;
             }
         }
+    }
+
+    /**
+     * Goes on behind a {@link Hole}, if the scan has stopped at one. A whole command follows such a hole. After the zeros of a power cut,
+     * the file nearly always goes on within a command.
+     */
+    private boolean passesHole() throws IOException, Damage {
+        long from = offset();
+        long to = skipZeros();
+        boolean goesOn = to > from && to % SECTOR == 0 && (peek() == '#' ? annotation() : command() >= 0);
+        if (goesOn && hasCommandAfterHole) {
+            throw new Damage(part.name() + " lacks commands before byte " + to + ", because its disk was full twice");
+        }
+        boolean isHole = goesOn && from == whole && from != powerCutAt;
+        if (isHole) {
+            hadDataBeforeHole = holes.isEmpty() ? hasData : hadDataBeforeHole;
+            holes.add(new Hole(part, from, to));
+        }
+        moveTo(isHole ? to : from);
+        return isHole;
+    }
+
+    /** The zeros have swallowed the beginning of a transaction, so they are from a power cut after all. */
+    private void goBackToHole() {
+        powerCutAt = holes.getFirst().from();
+        whole = powerCutAt;
+        hasData = hadDataBeforeHole;
+        hasCommandAfterHole = false;
+        holes.clear();
+        moveTo(whole);
+    }
+
+    private long skipZeros() throws IOException {
+        while (peek() == 0) {
+            position++;
+        }
+        return offset();
     }
 
     private boolean annotation() throws IOException {
@@ -150,14 +211,12 @@ final class CommandScan {
     }
 
     /** Refuses the place where the scan has stopped, unless a power cut explains it. */
-    private void checkTorn(String name, long laterBytes) throws IOException, Damage {
+    private void checkTorn(long laterBytes) throws IOException, Damage {
         long stop = offset();
-        while (peek() == 0) {
-            position++;
-        }
+        skipZeros();
         boolean unwritten = peek() == END || (offset() > stop && offset() % SECTOR == 0);
         if (!unwritten || size - offset() + laterBytes > MOST_UNSYNCED) {
-            throw new Damage(name + " is wrong at byte " + stop);
+            throw new Damage(part.name() + " is wrong at byte " + stop);
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,15 @@ record Part(Path path, String name, long bytes, Instant changedAt) {
             }
         }
         return parts;
+    }
+
+    /** Restores the file's time after a repair. The time ranks volumes and dates a full sync, and a repair adds no data. */
+    void keepTime() {
+        try {
+            Files.setLastModifiedTime(path, FileTime.from(changedAt));
+        } catch (IOException e) {
+            // Only the file's owner may set it, and the server can start all the same.
+        }
     }
 
     /** Returns {@code most} bytes from {@code offset} on, or fewer if the file ends before. */

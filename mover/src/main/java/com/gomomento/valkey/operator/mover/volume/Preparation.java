@@ -15,7 +15,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +36,20 @@ final class Preparation {
         if (!contents.stamp().equals(start.stamp())) {
             throw new Refusal(CHANGED);
         }
-        AofManifest manifest = manifest(contents, start);
+        try {
+            run(dir, start, mode, contents, manifest(contents, start));
+        } catch (Damage damage) {
+            throw new Refusal("no server can start on the volume, because " + damage.clause());
+        }
+    }
+
+    private static void run(Path dir, Start start, ClusterMode mode, Contents contents, AofManifest manifest)
+            throws IOException, Refusal, Damage {
+        CommandScan.Result scan = CommandScan.of(manifest.increments());
+        // An earlier release, which took a hole for a torn end, may have read the volume.
+        if (!scan.holes().isEmpty() && scan.tornBytes() != start.tornBytes()) {
+            throw new Refusal(CHANGED);
+        }
 
         // Room comes first, because the disk may be full. The signs of a full sync keep their names until the volume is
         // the shard's.
@@ -56,6 +68,9 @@ final class Preparation {
         }
         mark(dir, contents);
         cut(manifest.increments(), start.tornBytes());
+        for (Hole hole : scan.holes()) {
+            hole.fill();
+        }
         if (mode == ClusterMode.CLUSTER) {
             replace(dir.resolve(NodesFile.NAME), contents.nodesFile().textFor(start));
         }
@@ -66,20 +81,16 @@ final class Preparation {
         }
     }
 
-    private static AofManifest manifest(Contents contents, Start start) throws IOException, Refusal {
-        try {
-            AofManifest manifest = contents.manifest();
-            long bytes = 0;
-            for (Part part : manifest.increments()) {
-                bytes += part.bytes();
-            }
-            if (start.tornBytes() > bytes) {
-                throw new Refusal(CHANGED);
-            }
-            return manifest;
-        } catch (Damage damage) {
-            throw new Refusal("no server can start on the volume, because " + damage.clause());
+    private static AofManifest manifest(Contents contents, Start start) throws IOException, Refusal, Damage {
+        AofManifest manifest = contents.manifest();
+        long bytes = 0;
+        for (Part part : manifest.increments()) {
+            bytes += part.bytes();
         }
+        if (start.tornBytes() > bytes) {
+            throw new Refusal(CHANGED);
+        }
+        return manifest;
     }
 
     /** Changes the stamp. Of two pods that start from the same reading, only one can create the file. */
@@ -109,17 +120,8 @@ final class Preparation {
     private static void shorten(Part part, long bytes) throws IOException {
         try (FileChannel file = FileChannel.open(part.path(), WRITE)) {
             file.truncate(bytes);
-            keepTime(part);
+            part.keepTime();
             file.force(true);
-        }
-    }
-
-    /** The time ranks volumes and dates a full sync, and a cut adds no data. */
-    private static void keepTime(Part part) {
-        try {
-            Files.setLastModifiedTime(part.path(), FileTime.from(part.changedAt()));
-        } catch (IOException e) {
-            // Only the file's owner may set it, and the server can start all the same.
         }
     }
 

@@ -101,8 +101,8 @@ class ReadTest {
             assertDamaged(
                     "appendonly.aof.2.incr.aof is wrong at byte " + (SET.length() + (wrong.startsWith("*") ? 4 : 0)));
         }
-        disk.withLog(2, SET + "\0".repeat(4096 - SET.length()) + SET);
-        assertThat(disk.read().tornBytes()).isEqualTo(4096);
+        disk.withLog(2, SET + "\0".repeat(4096 - SET.length()) + SET.substring(1));
+        assertThat(disk.read().tornBytes()).isEqualTo(4095);
         try (RandomAccessFile file =
                 new RandomAccessFile(disk.path(increment(2)).toFile(), "rw")) {
             file.setLength(4097 + CommandScan.MOST_UNSYNCED);

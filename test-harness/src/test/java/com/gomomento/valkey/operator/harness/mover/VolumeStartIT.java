@@ -190,6 +190,28 @@ class VolumeStartIT {
         }
     }
 
+    /** A hole of one or two bytes is filled in another way than a longer one. */
+    @ParameterizedTest
+    @EnumSource
+    void aServerLoadsTheCommandsBehindEachKindOfHole(Release release, @TempDir Path scratch) throws IOException {
+        try (Volumes volumes = new Volumes(scratch, release, ClusterMode.STANDALONE)) {
+            ValkeyServer server = volumes.startPrimary(0, SlotSet.ALL);
+            List<String> written = new ArrayList<>();
+            for (int zeros : List.of(1, 2, 3, 3074)) {
+                server.kill();
+                Path file = volumes.folder(server).resolve("appendonlydir/appendonly.aof.1.incr.aof");
+                String padding = "#" + " ".repeat(Math.floorMod(-Files.size(file) - zeros - 3, 512)) + "\r\n";
+                written.add("key" + written.size());
+                String set = "*3\r\n$3\r\nSET\r\n$4\r\n" + written.getLast() + "\r\n$1\r\n1\r\n";
+                Files.writeString(file, padding + "\0".repeat(zeros) + set, StandardOpenOption.APPEND);
+
+                server = volumes.restart(server, 1, SlotSet.ALL);
+                ok(server, "REPLICAOF", "NO", "ONE");
+                assertThat(keys(server)).containsExactlyInAnyOrderElementsOf(written);
+            }
+        }
+    }
+
     private static String inDatabase3(ValkeyServer server, String... command) {
         try (RespConnection connection = server.connect(ValkeyServers.TESTER, ValkeyServers.TESTER_PASSWORD)) {
             assertThat(connection.call("SELECT", "3")).isEqualTo("OK");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
@@ -68,6 +70,45 @@ class FullDiskIT {
         assertThat(scenario.history().podNames())
                 .hasSize(2)
                 .contains(pod.getMetadata().getName());
+    }
+
+    /** After a rewrite, the write that did not fit leaves zeros in the server's file. */
+    @Test
+    void writesAfterAFullDiskOutliveTheServer(Scenario scenario) throws IOException {
+        ValkeyClusterHandle cluster = formed(scenario);
+        Pod pod = cluster.member(0, true);
+        Machines machines = scenario.bench().machines();
+        Path intruder = new Claims(scenario, cluster).folder(pod).resolveSibling("intruder");
+        try (RespConnection server = RespConnection.open(pod.getStatus().getPodIP(), Door.USUAL, LIMIT)) {
+            server.call("BGREWRITEAOF").text();
+            Patience.until(LIMIT, "the rewrite", () -> persistence(server).contains("aof_rewrite_in_progress:0"));
+            assertThat(server.call("SET", "before", "kept")).isEqualTo(OK);
+            machines.fill(pod.getSpec().getNodeName(), intruder);
+            server.call("SET", "in-part", incompressibleMebibyte());
+            Patience.until(LIMIT, "a failed write", () -> persistence(server).contains("aof_last_write_status:err"));
+            machines.remove(pod.getSpec().getNodeName(), intruder);
+            Patience.until(
+                    LIMIT, "the write to be repeated", () -> persistence(server).contains("aof_last_write_status:ok"));
+            assertThat(server.call("SET", "after", "kept")).isEqualTo(OK);
+            assertThat(server.call("WAITAOF", "1", "0", "0").items()).hasSize(2);
+        }
+
+        scenario.faults().kill(pod);
+
+        cluster.awaitMessage("from volume", LIMIT);
+        scenario.check(cluster).settled(LIMIT);
+        try (ClusterClient client = new ClusterClient(cluster::addresses, Door.USUAL)) {
+            assertThat(client.call(LIMIT, "before", "GET", "before")).isEqualTo(new Reply.Text("kept"));
+            assertThat(client.call(LIMIT, "after", "GET", "after")).isEqualTo(new Reply.Text("kept"));
+        }
+    }
+
+    private static String persistence(RespConnection server) {
+        try {
+            return server.call("INFO", "persistence").text();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static ValkeyClusterHandle formed(Scenario scenario) {

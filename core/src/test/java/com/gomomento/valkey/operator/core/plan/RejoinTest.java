@@ -108,6 +108,25 @@ class RejoinTest {
         assertThat(said(plan)).contains(starting(started) + " once " + replica.name + " answers");
     }
 
+    /** Found by a production week: each such pod ended the start, and new replicas were made and removed for a minute. */
+    @Test
+    void aStartGoesOnWhileThePeersStillReachAnEmptyPodThatWasRemovedForIt() {
+        SceneNode started = world.pods.load(memberOnVolume());
+        revive(replica);
+        replica.follows = Optional.empty();
+        replica.podExists = false;
+        replica.runsOn = true;
+        replica.terminating = true;
+        replica.deadline = scene.now.minusSeconds(1);
+        replica.answers = false;
+
+        Plan plan = world.step();
+
+        assertThat(deletedPods(plan)).doesNotContain(started.name);
+        assertThat(only(KubernetesAction.CreateMember.class, plan)).isEmpty();
+        assertThat(said(plan)).contains(starting(started) + " once " + replica.name + " answers");
+    }
+
     @Test
     void aServerDoesNotJoinTheSmallerSideOfACutInTheNetwork() {
         world.pods.load(memberOnVolume());

@@ -116,11 +116,25 @@ record Outage(
                 member -> !hasOtherSlots(member, noted, situation) && !isBehindAVolume(member, skips, situation);
         return Succession.followers(shard, situation).stream().anyMatch(counts)
                 || MisplacedPrimaries.lead(shard, situation)
-                || shard.members().stream().anyMatch(situation.missing()::reachedByPeers)
+                || shard.members().stream().anyMatch(member -> mayServeUnseen(member, situation))
                 || shard.live().stream()
                         .anyMatch(member -> ((member.ownsSlots() || member.holdsCopy()) && counts.test(member))
                                 || !member.self().orElseThrow().openSlots().isEmpty()
                                 || (member.start().isPresent() && !isStarting(member, situation)));
+    }
+
+    /** Peers keep their links for seconds after a pod was deleted. One that they know to be empty must not interrupt a recovery. */
+    private static boolean mayServeUnseen(Member member, Situation situation) {
+        return situation.missing().reachedByPeers(member) && !(member.lost() && isKnownToBeEmpty(member, situation));
+    }
+
+    private static boolean isKnownToBeEmpty(Member member, Situation situation) {
+        NodeId id = member.nodeId().orElseThrow();
+        return !situation.cluster().moving().contains(id)
+                && situation.cluster().answers().stream()
+                        .flatMap(answer -> answer.view().of(id).stream())
+                        .allMatch(line ->
+                                line.role() == Role.PRIMARY && line.slots().isEmpty());
     }
 
     /** True if somebody has made a replica follow another shard. It has none of the slots that are noted on the volumes, also after a takeover. */

@@ -23,15 +23,24 @@ public final class Timeline {
 
     private record Entry(Instant at, String text) {}
 
-    /** The whole story of a scenario, in lines. */
+    /** The end of a scenario's story, in lines. */
     public static String of(Scenario scenario) {
+        return of(scenario, MAX_LINES);
+    }
+
+    /** The whole story of a scenario, for a file. */
+    public static String whole(Scenario scenario) {
+        return of(scenario, Integer.MAX_VALUE);
+    }
+
+    private static String of(Scenario scenario, int most) {
         List<Entry> entries = new ArrayList<>();
         scenario.history().events().forEach(event -> entries.add(new Entry(event.at(), "           " + event.what())));
         scenario.operatorLines().forEach(line -> entries.add(entry(line)));
         entries.sort(Comparator.comparing(Entry::at));
         List<String> lines = new ArrayList<>();
         lines.add("==== timeline of " + scenario.namespace());
-        int skipped = Math.max(0, entries.size() - MAX_LINES);
+        int skipped = Math.max(0, entries.size() - most);
         if (skipped > 0) {
             lines.add("(" + skipped + " earlier lines left out)");
         }

@@ -221,7 +221,7 @@ final class WeekRun {
         try (run;
                 PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
             failure.printStackTrace(out);
-            out.println(Timeline.of(run.tenant().scenario()));
+            out.println(Timeline.whole(run.tenant().scenario()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

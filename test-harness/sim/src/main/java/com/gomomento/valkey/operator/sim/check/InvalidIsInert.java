@@ -77,13 +77,14 @@ public final class InvalidIsInert extends Invariant {
             images.computeIfAbsent(key.name(), _ -> new TreeSet<>())
                     .add(spec.server().image());
             if (truth().roster().existing(cluster.uid()).stream()
-                    .noneMatch(process -> process.server().answers())) {
+                    .noneMatch(process -> process.server().answers()
+                            && !process.server().report().self().slots().isEmpty())) {
                 allowEarlierImages(key.name(), spec);
             }
         }
     }
 
-    /** Only a server that answers shows that a spec is a downgrade. Without one the spec counts, and each shard keeps its image. */
+    /** Only a primary that answers shows that a spec is a downgrade. Without one the spec counts, and each shard keeps its image. */
     private void allowEarlierImages(String cluster, ClusterSpec spec) {
         ServerSpec server = spec.server();
         for (String image : images.getOrDefault(cluster, Set.of())) {

@@ -13,10 +13,13 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Running pods get more or less memory: for good, because the spec says so, or for as long as their servers are copied. */
 class ResizeTest {
@@ -150,6 +153,26 @@ class ResizeTest {
         settle();
         assertThat(primary.sizing).isEqualTo(sized(100));
         assertThat(primary.annotations.orElseThrow()).containsEntry(Markers.RESIZED_TO, "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "admission webhook denied the request, 9, 1",
+        "admission webhook denied the request, 10, 0",
+        "memory limits cannot be decreased, 1, 0"
+    })
+    void onlyAWebhookIsAskedAgainToTakeTheMemoryForACopyBack(String refusal, int times, int resizes) {
+        newReplica();
+        settle();
+        replica.linkUp = true;
+        replica.syncing = false;
+        String key = only(scene.plan(), ResizePod.class).key();
+        scene.ledger = scene.ledger.withResults(
+                Map.of(key, new Ledger.Refusal(refusal, true, times, scene.now)),
+                scene.ledger.pending(),
+                scene.ledger.directives());
+
+        assertThat(actions(scene.plan(), ResizePod.class)).hasSize(resizes);
     }
 
     @Test

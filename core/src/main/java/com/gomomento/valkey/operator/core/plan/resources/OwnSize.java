@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -21,6 +22,9 @@ import com.gomomento.valkey.operator.core.port.Journal;
  * saved the server with it.
  */
 record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situation situation, Draft draft) {
+
+    /** So many refusals in a row take about a minute. */
+    private static final int DENIALS = 10;
 
     void keep() {
         if (CopyRoom.noted(pod) > 0) {
@@ -60,7 +64,14 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
     private boolean isRefused(Limits size) {
         ResizePod resize = request(size);
         return InPlaceResize.refusal(pod, resize.cpu(), resize.memory(), situation)
-                .isPresent();
+                        .isPresent()
+                && !isWorthAnotherTry(resize);
+    }
+
+    /** A webhook may deny requests for a moment only, and the pod would keep what it has borrowed for the rest of its life. */
+    private boolean isWorthAnotherTry(ResizePod resize) {
+        Ledger.Refusal refusal = situation.ledger().refusals().get(resize.key());
+        return refusal != null && refusal.times() < DENIALS && refusal.reason().contains("admission webhook");
     }
 
     /** Uses the user's own words for an amount where it can. */

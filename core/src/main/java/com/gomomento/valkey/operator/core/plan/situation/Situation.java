@@ -143,21 +143,25 @@ public record Situation(
         List<View> voters = cluster.views().stream()
                 .filter(view -> view.tellers().stream().anyMatch(Member::ownsSlots))
                 .toList();
-        int believed = voters.size() == cluster.views().size()
-                ? cluster.believedOwners().size()
-                : View.owners(voters, cluster.ownerless()).size();
-        return 2 * owners > believed + unknownOwners(cluster, shards);
+        Map<NodeId, SlotSet> believed = voters.size() == cluster.views().size()
+                ? cluster.believedOwners()
+                : View.owners(voters, cluster.ownerless());
+        return 2 * owners > believed.size() + unknownOwners(believed, cluster, shards);
     }
 
-    /** Counts the shards that have volumes and that no view knows of. Servers that start from their volumes know only each other. */
-    private static long unknownOwners(ObservedCluster cluster, Map<ShardId, Shard> shards) {
-        if (cluster.complete()) {
+    /** Counts the shards that have volumes and that no primary knows of. Servers that start from their volumes know only each other. */
+    private static long unknownOwners(
+            Map<NodeId, SlotSet> believed, ObservedCluster cluster, Map<ShardId, Shard> shards) {
+        if (cluster.volumes().own().isEmpty()
+                || SlotSet.union(believed.values()).equals(SlotSet.ALL)) {
             return 0;
         }
         return cluster.volumes().own().stream()
                 .map(volume -> shards.getOrDefault(volume.shard(), Shard.empty(volume.shard())))
-                .filter(shard ->
-                        shard.lead().isEmpty() && shard.members().stream().noneMatch(cluster::isBelievedOwner))
+                .filter(shard -> shard.lead().isEmpty()
+                        && shard.members().stream()
+                                .flatMap(member -> member.nodeId().stream())
+                                .noneMatch(believed::containsKey))
                 .map(Shard::id)
                 .distinct()
                 .count();

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -76,7 +77,10 @@ public final class UnprovenSpec {
     public static Situation settle(
             Situation wished, Optional<Ledger.Doubt> doubt, Function<ClusterSpec, Situation> with) {
         return doubt.filter(known -> !known.vain() && seatIsOpen(wished))
-                .flatMap(ignored -> running(wished).or(() -> previous(wished).map(last -> with(last, wished.spec()))))
+                .flatMap(ignored -> running(wished)
+                        .or(() -> previous(wished)
+                                .filter(last -> mayReadVolumes(last, wished))
+                                .map(last -> with(last, wished.spec()))))
                 .map(with)
                 .orElse(wished);
     }
@@ -87,6 +91,13 @@ public final class UnprovenSpec {
                 .filter(_ -> wished.formed() && !proven(wished))
                 .map(stored -> stored.previous().orElseGet(() -> asPrevious(stored.resolve(wished.declaration()))))
                 .filter(last -> differ(with(last, wished.spec()), wished.spec()));
+    }
+
+    /** The first spec of a cluster that was created again may be too old for its volumes, and never have run. */
+    private static boolean mayReadVolumes(StoredSpec.Previous last, Situation wished) {
+        return wished.cluster().volumes().own().isEmpty()
+                || Guards.canRead(
+                        last.server().version(), wished.spec().server().version());
     }
 
     private static StoredSpec.Previous asPrevious(ClusterSpec spec) {

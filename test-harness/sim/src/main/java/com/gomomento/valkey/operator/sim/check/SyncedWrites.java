@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -83,6 +84,9 @@ public final class SyncedWrites {
     /** The UIDs of pods of deleted clusters whose writes are not owed. */
     private final Set<String> unowed = new TreeSet<>();
 
+    /** The UIDs of clusters that have had {@code DataLost}, until they are seen to be deleted. */
+    private final Set<String> reported = new TreeSet<>();
+
     /** Follows the world that {@code truth} and {@code volumes} show. */
     public SyncedWrites(Truth truth, PersistentVolumes volumes) {
         this.truth = truth;
@@ -163,8 +167,20 @@ public final class SyncedWrites {
         for (Stored cluster : truth.clusters()) {
             namesByUid.put(cluster.uid(), cluster.key().name());
             skipped.addAll(cluster.cluster().spec().data().skipped());
+            cluster.cluster().status().flatMap(ClusterStatus::loss).ifPresent(_ -> reported.add(cluster.uid()));
         }
+        List.copyOf(reported).stream()
+                .filter(uid -> truth.cluster(uid).isEmpty())
+                .forEach(this::settleReported);
         new TreeSet<>(namesByUid.values()).forEach(cluster -> update(cluster, spared));
+    }
+
+    /** A deleted cluster has reported a loss before its shard served again. The next cluster of its name need not repeat that. */
+    private void settleReported(String uid) {
+        reported.remove(uid);
+        debts.getOrDefault(namesByUid.get(uid), Map.of()).values().stream()
+                .filter(debt -> debt.disk.isEmpty())
+                .forEach(debt -> debt.atRisk = 0);
     }
 
     private void update(String cluster, Optional<Disk> spared) {

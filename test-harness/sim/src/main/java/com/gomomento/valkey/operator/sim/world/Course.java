@@ -1,8 +1,11 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.UsersInForce;
 import com.gomomento.valkey.operator.sim.check.Violation;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,10 +148,14 @@ public final class Course {
         world.volumes().ifPresent(Volumes::rest);
         long writes = world.effectiveWrites();
         List<String> machines = world.machines().up();
+        List<String> toBeMoved = podsThatFailedToMove();
         long until = world.timeline().nowMillis() + QUIET_MILLIS;
         world.timeline().passUntil(until);
-        if (world.effectiveWrites() != writes && !world.machines().up().equals(machines)) {
-            // A Kubernetes node that has replaced a dead one is a reason to move pods apart.
+        boolean mayMove = !world.machines().up().equals(machines)
+                || !podsThatFailedToMove().containsAll(toBeMoved);
+        if (world.effectiveWrites() != writes && mayMove) {
+            // Pods move apart when a Kubernetes node has replaced a dead one, and when the pause after a failed try is
+            // over.
             settle(until);
             stayQuiet();
             return;
@@ -162,5 +169,12 @@ public final class Course {
         goal.firstGap().ifPresent(gap -> {
             throw new Violation("L1 Convergence", "every cluster matched its spec, but did not stay that way: " + gap);
         });
+    }
+
+    private List<String> podsThatFailedToMove() {
+        return world.api().list(Kind.POD).stream()
+                .filter(pod -> pod.pod().annotations().containsKey(Markers.MOVE_TRIED))
+                .map(Stored::uid)
+                .toList();
     }
 }

@@ -56,6 +56,9 @@ final class VolumeUsers {
                                     .filter(world.machines()::isDead)
                                     .isPresent());
             deleteLockedPods(cluster, status);
+            if (status.contains("deleted clusters of this name have left")) {
+                deleteUnwrittenClaims(cluster);
+            }
         }
         for (Stored claim : world.api().list(Kind.CLAIM)) {
             if (!claim.terminating() && isToBeDeleted(claim)) {
@@ -64,6 +67,18 @@ final class VolumeUsers {
             }
         }
         begin();
+    }
+
+    /** The status asks the user to choose between the claims of several deleted clusters. Those that no server has used go. */
+    private void deleteUnwrittenClaims(Stored cluster) {
+        for (Stored claim : world.api().list(Kind.CLAIM)) {
+            if (!claim.terminating()
+                    && claim.claim().cluster().equals(cluster.key().name())
+                    && !claim.claim().annotations().containsKey(VolumeNotes.POSITION)) {
+                world.trace().tell("user", "deletes " + claim.key());
+                world.api().delete(claim.key(), 0);
+            }
+        }
     }
 
     /** Somebody has taken the operator's rights on a server that has started from a volume. The status asks for that pod to be deleted. */

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -221,6 +222,7 @@ public final class SyncedWrites {
         boolean anyGivenStays = skipped.stream().anyMatch(claim -> !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
+            forgiveTracelessPromotion(debt);
             if (debt.disk.filter(kept::contains).isEmpty()) {
                 if (isDeleted(debt) && (!anyGivenStays || !wantsVolumes(cluster))) {
                     debt.atRisk = 0;
@@ -228,6 +230,26 @@ public final class SyncedWrites {
                     debt.atRisk = Math.max(debt.atRisk, debt.version);
                 }
                 debt.cancel();
+            }
+        }
+    }
+
+    /** A power cut has emptied a promoted replica's {@code nodes.conf}, and its files are not a second newer than the old primary's. */
+    private static void forgiveTracelessPromotion(Debt debt) {
+        if (debt.owners.size() < 2 || debt.owners.getLast().exists()) {
+            return;
+        }
+        Optional<Disk> heirs = diskOf(debt.owners.getLast()).filter(disk -> !disk.isMounted());
+        Optional<Disk> olds = diskOf(debt.owners.get(debt.owners.size() - 2)).filter(disk -> !disk.isMounted());
+        if (heirs.isPresent()
+                && olds.isPresent()
+                && debt.owners.getLast().server().successions() > 0) {
+            Reading heir = heirs.get().read();
+            Reading old = olds.get().read();
+            if (heir.nodes().isEmpty()
+                    && old.nodes().isPresent()
+                    && heir.writtenAt().getEpochSecond() == old.writtenAt().getEpochSecond()) {
+                debt.version = Math.min(debt.version, olds.get().syncedVersion(debt.name));
             }
         }
     }

@@ -10,6 +10,8 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +83,30 @@ class StrayVolumesTest {
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, epoch, sameSlots ? theirs : theirs.first(5)));
 
         assertThat(startedVolumes(world.step())).contains(volumeOf(replica));
+    }
+
+    @Test
+    void aStrayThatHasTakenOverIsWaitedForAndStartsInPlaceOfItsReplicas() {
+        SlotSet theirs = scene.node(2, 0).slots;
+        replica.follows = Optional.of(scene.node(2, 0));
+        world.step();
+        world.kill(scene.nodes);
+        List<SceneNode> followers = List.of(scene.node(2, 0), scene.node(2, 1));
+        followers.forEach(node -> world.reread(node, files -> files.stoodAt(Role.REPLICA, 9, theirs)));
+        world.away(replica);
+
+        Plan waiting = world.stepAfter(21);
+
+        assertThat(starts(waiting)).noneMatch(start -> start.position().slots().intersects(theirs));
+        assertThat(said(waiting)).contains("shard 2 has no live copy and waits for volume " + volumeOf(replica));
+
+        world.read(replica, Reading.State.COMPLETE);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, theirs));
+
+        assertThat(starts(world.step()))
+                .filteredOn(start -> start.position().slots().intersects(theirs))
+                .extracting(Start::volume)
+                .containsExactly(volumeOf(replica));
     }
 
     @Test

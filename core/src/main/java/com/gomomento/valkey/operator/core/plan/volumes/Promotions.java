@@ -57,6 +57,20 @@ final class Promotions {
         return !situation.spec().reach().isStandalone() && unread.nodes().isEmpty() && mayHaveElected(best);
     }
 
+    /**
+     * Returns the volumes of other shards that can't be read, and whose servers may have been the last primary of this shard's slots.
+     * Somebody had made them follow this shard, and none of its own volumes is a primary's.
+     */
+    Stream<Candidate> straysOutOfReach(Outage outage) {
+        return outage.best().filter(best -> !best.led() && !best.slots().isEmpty()).stream()
+                .flatMap(best -> outages.stream()
+                        .filter(other -> !other.shard().equals(outage.shard()))
+                        .flatMap(other -> other.candidates().stream())
+                        .filter(stray -> stray.isOutOfReach()
+                                && !stray.isSuperseded()
+                                && stray.slots().equals(best.slots())));
+    }
+
     private boolean mayHaveElected(Candidate best) {
         if (best.nodes()
                 .filter(nodes -> nodes.currentEpoch() <= highestConfigEpoch())

@@ -65,8 +65,10 @@ final class StrayVolumes {
                 .filter(other -> other.epoch() > candidate.epoch())
                 .map(Candidate::slots)
                 .toList());
+        // If the other shard's volumes are all of replicas, a stray that has led has their newest data.
         return later.containsAll(candidate.slots())
                 || others.stream()
+                        .filter(other -> other.led() || !candidate.led())
                         .anyMatch(other -> other.epoch() == candidate.epoch()
                                 && other.slots().equals(candidate.slots()));
     }

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds what keeps a shard without a live copy from being decided, and tells users. */
 record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
@@ -69,10 +70,12 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
     }
 
     private boolean forAVolume(Promotions promotions) {
-        List<Candidate> awaited = outage.candidates().stream()
-                .filter(candidate -> candidate.isOutOfReach()
-                        && !skips.has(candidate.volume())
-                        && promotions.mayBeNewer(candidate, outage))
+        List<Candidate> awaited = Stream.concat(
+                        outage.candidates().stream()
+                                .filter(candidate ->
+                                        candidate.isOutOfReach() && promotions.mayBeNewer(candidate, outage)),
+                        promotions.straysOutOfReach(outage))
+                .filter(candidate -> !skips.has(candidate.volume()))
                 .sorted(Comparator.comparingLong(Candidate::epoch)
                         .thenComparing(Candidate::led)
                         .reversed())

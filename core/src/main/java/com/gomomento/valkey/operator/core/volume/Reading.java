@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param state how much of its server's data the volume has
  * @param detail what is damaged, as a clause for people; otherwise empty
  * @param nodes what {@code nodes.conf} says. Empty for a standalone server, and if a power cut has left that file unreadable.
- * @param writtenAt when the append-only file was last changed, by the clock of its Kubernetes node
+ * @param writtenAt when a command was last appended or a rewrite began, by the clock of its Kubernetes node
  * @param tornBytes how many bytes at the end of the append-only file are no whole command, and must be cut off
  * @param freeBytes how much room is left once temporary files are removed
  * @param stamp differs after any change of the files, and after any start on them

@@ -68,7 +68,8 @@ final class Contents {
                     state,
                     "",
                     known,
-                    lastChange(manifest.parts()),
+                    // A rewrite that ends late gives the base a time that is newer than its data.
+                    lastChange(manifest.increments().isEmpty() ? manifest.parts() : manifest.increments()),
                     scan.tornBytes(),
                     free,
                     stamp(),

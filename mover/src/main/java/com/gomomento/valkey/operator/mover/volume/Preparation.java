@@ -37,13 +37,13 @@ final class Preparation {
             throw new Refusal(CHANGED);
         }
         try {
-            run(dir, start, mode, contents, manifest(contents, start));
+            prepare(dir, start, mode, contents, manifest(contents, start));
         } catch (Damage damage) {
             throw new Refusal("no server can start on the volume, because " + damage.clause());
         }
     }
 
-    private static void run(Path dir, Start start, ClusterMode mode, Contents contents, AofManifest manifest)
+    private static void prepare(Path dir, Start start, ClusterMode mode, Contents contents, AofManifest manifest)
             throws IOException, Refusal, Damage {
         CommandScan.Result scan = CommandScan.of(manifest.increments());
         // An earlier release, which took a hole for a torn end, may have read the volume.

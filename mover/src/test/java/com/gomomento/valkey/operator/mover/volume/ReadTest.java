@@ -110,6 +110,16 @@ class ReadTest {
         assertDamaged("appendonly.aof.2.incr.aof is wrong at byte " + SET.length());
     }
 
+    /** Found by the simulator: the volume of a replica behind a cut seemed newer than its primary's. */
+    @Test
+    void theEndOfARewriteIsNoWrite() throws IOException {
+        disk.withLog(2, SET);
+        Files.setLastModifiedTime(disk.path(increment(2)), FileTime.fromMillis(5000));
+        Files.setLastModifiedTime(disk.path(Disk.base(2)), FileTime.fromMillis(9000));
+
+        assertThat(disk.read().writtenAt().getEpochSecond()).isEqualTo(5);
+    }
+
     @Test
     void aFullSyncThatIsNotListedYetMakesTheVolumeOutdated() throws IOException {
         assertThat(disk.withLog(2, SET).with(AFTER_SYNC, "").read().state()).isEqualTo(State.OUTDATED);

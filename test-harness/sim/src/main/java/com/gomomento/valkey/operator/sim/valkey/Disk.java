@@ -34,6 +34,7 @@ public final class Disk {
     private final List<Entry> unsynced = new ArrayList<>();
     private SortedMap<Long, Long> synced = new TreeMap<>();
     private long syncedAtMillis;
+    private long incrementChangedAtMillis;
     private boolean written;
     private boolean behind;
     private long tornBytes;
@@ -180,6 +181,7 @@ public final class Disk {
     }
 
     void append(long name, OptionalLong version, long term) {
+        incrementChangedAtMillis = timeline.nowMillis();
         // After a full sync, commands go to a temporary file that no start reads.
         if (!behind) {
             unsynced.add(new Entry(timeline.nowMillis(), name, version));
@@ -195,12 +197,17 @@ public final class Disk {
         changes++;
     }
 
-    /** A rewrite has ended. */
+    /** A rewrite begins, and opens a new increment. */
+    void beginRewrite() {
+        incrementChangedAtMillis = timeline.nowMillis();
+    }
+
+    /** A rewrite has ended. The time of the volume is that of its increment, not that of the new base. */
     void replace(Map<Long, Long> keys, long term, ServerVersion version) {
         writer = Optional.of(version);
         unsynced.clear();
         synced = new TreeMap<>(keys);
-        syncedAtMillis = timeline.nowMillis();
+        syncedAtMillis = incrementChangedAtMillis;
         written = !keys.isEmpty();
         behind = false;
         termOfData = term;

@@ -70,6 +70,7 @@ public final class Persistence {
 
     /** Begins a rewrite of the append-only file, as its growth does. Until it ends, the old parts have all data. */
     public void rewrite() {
+        disk.beginRewrite();
         rewrittenAt = network.now()
                 + (network.dice().chance(SLOW_REWRITE_PER_MILLE)
                         ? network.dice().between(1_000, 6_000)

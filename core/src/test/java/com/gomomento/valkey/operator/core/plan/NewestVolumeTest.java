@@ -336,6 +336,18 @@ class NewestVolumeTest {
     }
 
     @Test
+    void aVolumeWithAnEmptyNodesFileStartsIfItWroteAfterAPrimaryThatSaysThatItWasReplaced() {
+        world.kill(scene.nodes);
+        world.reread(primary, files -> files.stoodAt(Role.REPLICA, 9, primary.slots));
+        world.reread(replica, files -> {
+            files.nodes = Optional.empty();
+            files.writtenAt = Scene.NOW.plusSeconds(1);
+        });
+
+        assertThat(startedVolumes(world.step())).contains(volumeOf(replica)).doesNotContain(volumeOf(primary));
+    }
+
+    @Test
     void theChosenVolumesPositionIsNotedBeforeAnotherPowerCutCanEmptyItsNodesFile() {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));

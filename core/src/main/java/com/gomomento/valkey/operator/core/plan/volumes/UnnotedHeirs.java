@@ -43,7 +43,16 @@ final class UnnotedHeirs {
                 && !other.isSuperseded()
                 && writtenAt(other).isAfter(writtenAt(best))
                 && (VolumeNotes.standing(other.volume()) == VolumeNotes.Standing.HEIR
+                        || wasDemotedUnseen(best)
                         || electionHasNoKnownWinner(situation));
+    }
+
+    /** True if the operator has known a replica's volume only as that of a primary. */
+    private static boolean wasDemotedUnseen(Candidate candidate) {
+        return !candidate.led()
+                && VolumeNotes.position(candidate.volume())
+                        .filter(noted -> noted.role() == Role.PRIMARY)
+                        .isPresent();
     }
 
     /** A superseded volume with a lower epoch is of a side that was given up. The old primary may have served again since. */

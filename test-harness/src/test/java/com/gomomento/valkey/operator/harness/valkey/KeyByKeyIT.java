@@ -167,11 +167,14 @@ class KeyByKeyIT extends RealServers {
         ok(source(), command.toArray(String[]::new));
     }
 
-    /** Sends the keys that are left by a script, since their names are not all text. */
+    /** Sends all keys that are left. A call that runs out of time leaves some, and no move gives away a slot whose source has keys. */
     private void finishKeys(Dataset data) {
         try (GlideValkeyPort other = new GlideValkeyPort()) {
             MoveSlots move = moving(SlotSet.of(data.slot(source())));
-            assertThat(other.execute(cluster.targets(), List.of(move))).containsExactly(new Applied());
+            Eventually.holds("the source to have no keys", LIMIT, () -> {
+                assertThat(other.execute(cluster.targets(), List.of(move))).containsExactly(new Applied());
+                return data.count(source()) == 0;
+            });
         }
     }
 

@@ -104,6 +104,7 @@ public final class InvalidIsInert extends Invariant {
         // The last server may have ended since the spec was changed.
         truth().cluster(owner).ifPresent(this::note);
         Set<String> known = Optional.ofNullable(lastUsable.get(owner))
+                .or(() -> truth().cluster(owner))
                 .map(cluster -> usable.get(cluster.key().name()))
                 .orElse(Set.of());
         check(

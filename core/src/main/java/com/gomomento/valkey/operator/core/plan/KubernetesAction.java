@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -290,6 +291,15 @@ public sealed interface KubernetesAction extends Action {
         @Override
         public String key() {
             return "write status of ValkeyNode " + name;
+        }
+
+        /**
+         * True if this write must be left out, because the ValkeyNode has a later status. The node has joined since, or it names
+         * another pod. An operator that is slow may still see an earlier pod of the same name.
+         */
+        public boolean isOvertakenBy(NodeRecord.Status current) {
+            return (current.lifecycle() == Lifecycle.ACTIVE && status.lifecycle() == Lifecycle.JOINING)
+                    || (current.podUid().isPresent() && !current.podUid().equals(status.podUid()));
         }
     }
 

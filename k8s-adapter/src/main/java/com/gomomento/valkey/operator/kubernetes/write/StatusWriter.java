@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatus;
@@ -168,8 +167,7 @@ public final class StatusWriter {
             if (version.isEmpty()) {
                 return gone(ResourceKind.NODE, name);
             }
-            if (node.status().lifecycle() == Lifecycle.JOINING && hasJoined(name)) {
-                // An operator that was suspended may still carry out an old plan. The node has joined since.
+            if (isOvertaken(name, node)) {
                 return new ActionResult.AlreadyDone();
             }
             last = writer.merge(
@@ -185,11 +183,11 @@ public final class StatusWriter {
         return last;
     }
 
-    private boolean hasJoined(ObjectName node) {
+    private boolean isOvertaken(ObjectName node, WriteRecordStatus write) {
         return mirror.nodes
                 .get(node)
                 .filter(seen -> seen.value() instanceof Decoded.Usable<NodeRecord>(NodeRecord record)
-                        && record.status().lifecycle() == Lifecycle.ACTIVE)
+                        && write.isOvertakenBy(record.status()))
                 .isPresent();
     }
 

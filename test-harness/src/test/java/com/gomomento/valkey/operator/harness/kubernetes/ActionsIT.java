@@ -244,6 +244,27 @@ class ActionsIT extends SharedBed {
     }
 
     @Test
+    void aValkeyNodeNeverNamesAnotherPodThanItsFirst() throws Exception {
+        TestCluster cluster = bed.cluster(port, "bound");
+        CreateMember member = cluster.member("00001");
+        cluster.run(member);
+        String uid = cluster.node(member).uid();
+        NodeRecord.Status bound = active(Optional.of(cluster.pod(member).uid()));
+        cluster.run(new WriteRecordStatus(member.name(), uid, bound));
+
+        for (Optional<String> seen : List.of(Optional.of("an-earlier-uid"), Optional.<String>empty())) {
+            assertThat(cluster.run(new WriteRecordStatus(member.name(), uid, active(seen))))
+                    .isEqualTo(new AlreadyDone());
+        }
+
+        assertThat(cluster.node(member).status()).isEqualTo(bound);
+    }
+
+    private static NodeRecord.Status active(Optional<String> podUid) {
+        return new NodeRecord.Status(Lifecycle.ACTIVE, Optional.empty(), podUid, Optional.empty(), Optional.empty());
+    }
+
+    @Test
     void deletesReachOnlyTheObjectThatWasMeant() throws Exception {
         TestCluster cluster = bed.cluster(port, "deletes");
         CreateMember member = cluster.member("00001");
@@ -275,9 +296,7 @@ class ActionsIT extends SharedBed {
         cluster.run(member);
         PodView pod = cluster.pod(member);
         NodeRecord record = cluster.node(member);
-        NodeRecord.Status status = new NodeRecord.Status(
-                Lifecycle.ACTIVE, Optional.empty(), Optional.of(pod.uid()), Optional.empty(), Optional.empty());
-        cluster.run(new WriteRecordStatus(member.name(), record.uid(), status));
+        cluster.run(new WriteRecordStatus(member.name(), record.uid(), active(Optional.of(pod.uid()))));
         assertThat(cluster.run(member)).isEqualTo(new AlreadyDone());
 
         bed.deletePod(cluster, member);

@@ -226,6 +226,9 @@ final class ActionRunner {
             if (seen.isEmpty()) {
                 return new ActionResult.Rejected(key + " is gone");
             }
+            if (node.isOvertakenBy(((Content.Node) seen.get().content()).status())) {
+                return new ActionResult.AlreadyDone();
+            }
             long version = seen.get().version();
             last = writer.mergeStatus(key, version, content -> {
                 Content.Node there = (Content.Node) content;

@@ -176,6 +176,19 @@ class StartSlotsTest {
     }
 
     @Test
+    void theNotesOfAPrimaryKeepNoSlotThatAReplicaWithANewerEpochNames() {
+        SlotSet moved = SlotSet.of(0);
+        world.kill(scene.nodes);
+        world.readWithoutNodes(primary);
+        world.skip(third);
+        world.reread(scene.node(2, 1), files -> files.stoodAt(Role.REPLICA, 9, third.slots.plus(moved)));
+
+        assertThat(starts(world.step()))
+                .extracting(start -> start.position().slots())
+                .containsExactly(primary.slots.minus(moved), second.slots, third.slots.plus(moved));
+    }
+
+    @Test
     void theOldViewOfALiveReplicaTakesNoSlotFromAVolume() {
         world.kill(List.of(primary, replica));
         scene.node(1, 1)

@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
@@ -95,7 +96,9 @@ public final class UnprovenSpec {
 
     /** The first spec of a cluster that was created again may be too old for its volumes, and never have run. */
     private static boolean mayReadVolumes(StoredSpec.Previous last, Situation wished) {
-        return wished.cluster().volumes().own().isEmpty()
+        return wished.cluster().volumes().own().stream()
+                        .noneMatch(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                                && VolumeNotes.standing(volume) != VolumeNotes.Standing.SKIPPED)
                 || Guards.canRead(
                         last.server().version(), wished.spec().server().version());
     }

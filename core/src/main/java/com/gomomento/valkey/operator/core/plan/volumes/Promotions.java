@@ -30,6 +30,19 @@ final class Promotions {
         this.outages = outages;
     }
 
+    /** Returns the volumes without which a shard can't be decided, the most likely to be the newest first. */
+    List<Candidate> awaited(Outage outage, Skips skips) {
+        return Stream.concat(
+                        outage.candidates().stream()
+                                .filter(candidate -> candidate.isOutOfReach() && mayBeNewer(candidate, outage)),
+                        straysOutOfReach(outage))
+                .filter(candidate -> !skips.has(candidate.volume()))
+                .sorted(Comparator.comparingLong(Candidate::epoch)
+                        .thenComparing(Candidate::led)
+                        .reversed())
+                .toList();
+    }
+
     boolean mayBeNewer(Candidate unread, Outage outage) {
         if (outage.best().isEmpty()) {
             return true;
@@ -61,7 +74,7 @@ final class Promotions {
      * Returns the volumes of other shards that can't be read, and whose servers may have been the last primary of this shard's slots.
      * Somebody had made them follow this shard, and none of its own volumes is a primary's.
      */
-    Stream<Candidate> straysOutOfReach(Outage outage) {
+    private Stream<Candidate> straysOutOfReach(Outage outage) {
         return outage.best().filter(best -> !best.led() && !best.slots().isEmpty()).stream()
                 .flatMap(best -> outages.stream()
                         .filter(other -> !other.shard().equals(outage.shard()))

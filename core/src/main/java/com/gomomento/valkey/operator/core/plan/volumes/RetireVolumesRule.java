@@ -92,7 +92,9 @@ public final class RetireVolumesRule implements Rule {
         for (Volume volume : unused) {
             Optional<String> obstacle =
                     situation.formed() ? obstacle(volume, shard, witnesses, situation) : Optional.empty();
-            if (shard.owner().filter(Member::serves).isPresent() && !VolumeNotesRule.isOutranked(volume, situation)) {
+            if (shard.owner().filter(Member::serves).isPresent()
+                    && !VolumeNotesRule.isOutranked(volume, situation)
+                    && !StrayVolumes.isDisplaced(volume, situation)) {
                 draft.advise(
                         "the unused volume " + volume.name()
                                 + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");

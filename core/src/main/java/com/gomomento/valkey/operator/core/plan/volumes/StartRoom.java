@@ -180,10 +180,8 @@ final class StartRoom {
                             .filter(PodView.Unschedulable.class::isInstance)
                             .flatMap(trouble -> crowded(volume, trouble.message(), pod.createdAt())));
         }
-        List<Volume> awaited = outage.candidates().stream()
-                .filter(candidate -> candidate.reading().isEmpty()
-                        && !skips.has(candidate.volume())
-                        && promotions.mayBeNewer(candidate, outage))
+        List<Volume> awaited = promotions.awaited(outage, skips).stream()
+                .filter(candidate -> candidate.reading().isEmpty())
                 .map(Candidate::volume)
                 .toList();
         if (!awaited.isEmpty()) {

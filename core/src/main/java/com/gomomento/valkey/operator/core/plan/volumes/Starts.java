@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * keys each.
  *
  * <ol>
- *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the last primary of a shard keeps it against a replica.
+ *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica.
  *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move. So are those of {@link NotedMoves}.
  * </ol>
  */
@@ -46,10 +46,12 @@ final class Starts {
     private record Owner(ShardId shard, Position position, boolean runs, boolean lastPrimary, List<OpenSlot> open) {
 
         boolean outranks(Candidate candidate) {
-            // A replica may know its primary's new epoch, and not yet that slots have left it.
+            // A replica may know its primary's new epoch, and not yet that slots have left it. A primary's files know
+            // better, but its notes may be older than the last move.
+            boolean knowsBetter = candidate.led() && candidate.nodes().isPresent();
             return runs
                     || (lastPrimary && !candidate.led())
-                    || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !candidate.led()));
+                    || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
         }
     }
 

@@ -8,10 +8,8 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds what keeps a shard without a live copy from being decided, and tells users. */
 record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
@@ -70,16 +68,7 @@ record Waits(Outage outage, Skips skips, Situation situation, Draft draft) {
     }
 
     private boolean forAVolume(Promotions promotions) {
-        List<Candidate> awaited = Stream.concat(
-                        outage.candidates().stream()
-                                .filter(candidate ->
-                                        candidate.isOutOfReach() && promotions.mayBeNewer(candidate, outage)),
-                        promotions.straysOutOfReach(outage))
-                .filter(candidate -> !skips.has(candidate.volume()))
-                .sorted(Comparator.comparingLong(Candidate::epoch)
-                        .thenComparing(Candidate::led)
-                        .reversed())
-                .toList();
+        List<Candidate> awaited = promotions.awaited(outage, skips);
         return !awaited.isEmpty()
                 && because(awaited.stream()
                         .flatMap(candidate -> whyAwaited(candidate).stream())

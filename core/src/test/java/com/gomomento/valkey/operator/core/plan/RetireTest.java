@@ -313,7 +313,9 @@ class RetireTest {
         replacement.version = "8.1.1";
         replacement.linkUp = false;
         replacement.copied = false;
-        assertThat(deleted(scene)).isEmpty();
+        assertThat(deleted(scene))
+                .as("only the outdated replica without a copy goes")
+                .containsExactly(scene.node(0, 2).name);
 
         replacement.linkUp = true;
         assertThat(deleted(scene)).containsExactly(old.name);

@@ -38,6 +38,34 @@ class TooOldReplicaTest {
     }
 
     @Test
+    void itIsReplacedBeforeAnOutdatedPrimaryThatHasNoSlots() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lead = newShard(scene);
+        lead.template = Optional.of("00000000000000bb");
+        SceneNode old = tooOld(scene.add(1, 1), lead);
+
+        assertThat(actions(scene.plan(), CreateMember.class))
+                .singleElement()
+                .matches(member -> member.replaces().equals(Optional.of(old.name)));
+    }
+
+    @Test
+    void itGoesFirstIfAReplacedPodHasTheOnlyOtherCopy() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode replaced = scene.node(0, 0);
+        SceneNode replica = scene.node(0, 1);
+        SceneNode successor = scene.add(0, 0).joinedUnder(replaced);
+        successor.replaces = Optional.of(replaced.name);
+        successor.succeeds(replaced, scene.nextEpoch());
+        replaced.joinedUnder(successor);
+        tooOld(replica, successor).downSeconds = 60;
+
+        assertThat(actions(scene.plan(), DeletePod.class))
+                .extracting(DeletePod::name)
+                .containsExactly(replica.name);
+    }
+
+    @Test
     void itIsReplacedWhileABackupRuns() {
         BackupScene world = new BackupScene(Scene.active(2, 1));
         world.add("one", Scene.NOW, BackupStatus.NEW);

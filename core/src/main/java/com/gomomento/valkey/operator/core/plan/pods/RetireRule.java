@@ -29,7 +29,7 @@ import java.util.Optional;
  * <p>Action: delete the pod. Delete the ValkeyNode once no live view lists its node id. Replaced members go one at a time.
  *
  * <p>Evidence: its server has ended. Or nothing depends on the member: no slots, no move, no replica. A replaced member stays
- * until its shard is in sync without it.
+ * until its shard is in sync without it. An outdated replica that can't get in sync goes before it.
  *
  * <p>Guard: the pod's UID.
  *
@@ -159,9 +159,34 @@ public final class RetireRule implements Rule {
                             .ifPresentOrElse(
                                     pod -> draft.disrupt(new KubernetesAction.DeletePod(pod, GRACE_SECONDS)),
                                     () -> delete(old, GRACE_SECONDS, draft));
+                } else {
+                    makeWayForACopy(shard, old, situation, draft);
                 }
             }
         }
+    }
+
+    /**
+     * Removes a replica that never gets in sync, if a replaced member stays as the shard's only other copy. The rolling update would
+     * come to that replica only after the replaced member has gone.
+     */
+    private static void makeWayForACopy(Shard shard, Member old, Situation situation, Draft draft) {
+        Optional<Member> primary = situation.primaryOf(shard).filter(owner -> owner.serves() && old.inSync());
+        if (primary.isEmpty()
+                || situation.basis() != Situation.Basis.DECLARED
+                || !hasOnlyCopy(shard, old, primary.get(), situation)) {
+            return;
+        }
+        keepers(shard, situation).stream()
+                .filter(member -> ViewAgreement.beyondHelp(member, situation)
+                        && Removal.obstacle(member, situation).isEmpty())
+                .findFirst()
+                .ifPresent(member -> {
+                    draft.because(
+                            Reason.Kind.PROGRESS,
+                            "removing pod " + member.name() + ", because it is out of date and can't get in sync");
+                    draft.disrupt(new KubernetesAction.DeletePod(member.pod().orElseThrow(), GRACE_SECONDS));
+                });
     }
 
     /** An outdated successor never gets the module. It is no worse than the old member, and is replaced in its turn. */
@@ -202,26 +227,39 @@ public final class RetireRule implements Rule {
      * <p>These replicas hold no copy. So the old member stays if it has the only copy besides the primary's.
      */
     private static Optional<String> missingCopy(Shard shard, Member old, Member owner, Situation situation) {
-        List<Member> others = shard.filledSeats().stream()
-                .map(Removal::keeper)
-                .filter(member -> !situation.blocked(member))
-                .toList();
-        List<Member> able = others.stream()
-                .filter(member ->
-                        !ViewAgreement.cannotReadPrimary(member, owner) && !ViewAgreement.beyondHelp(member, situation))
-                .toList();
-        if (able.size() < others.size()
-                && able.stream().allMatch(owner::is)
-                && !ViewAgreement.cannotReadPrimary(old, owner)) {
+        if (hasOnlyCopy(shard, old, owner, situation)) {
             return Optional.of("another replica of " + owner.name() + " is in sync");
         }
         if (shard.filledSeats().size() < situation.spec().membersPerShard()) {
             return Optional.of("shard " + shard.id().index() + " has all its pods");
         }
-        return able.stream()
-                .filter(member -> !ViewAgreement.acceptedByAll(member, owner, situation))
+        return keepers(shard, situation).stream()
+                .filter(member -> !staysOutOfSync(member, owner, situation)
+                        && !ViewAgreement.acceptedByAll(member, owner, situation))
                 .findFirst()
                 .map(member -> ViewAgreement.obstacle(member, owner));
+    }
+
+    /** True if a replaced member can copy the primary, and none of the replicas that stay can. */
+    private static boolean hasOnlyCopy(Shard shard, Member old, Member owner, Situation situation) {
+        List<Member> replicas = keepers(shard, situation).stream()
+                .filter(member -> !member.is(owner))
+                .toList();
+        return !replicas.isEmpty()
+                && replicas.stream().allMatch(member -> staysOutOfSync(member, owner, situation))
+                && !ViewAgreement.cannotReadPrimary(old, owner);
+    }
+
+    private static boolean staysOutOfSync(Member member, Member owner, Situation situation) {
+        return ViewAgreement.cannotReadPrimary(member, owner) || ViewAgreement.beyondHelp(member, situation);
+    }
+
+    /** Returns the members that stay in a shard, without those that Kubernetes can't start. */
+    private static List<Member> keepers(Shard shard, Situation situation) {
+        return shard.filledSeats().stream()
+                .map(Removal::keeper)
+                .filter(member -> !situation.blocked(member))
+                .toList();
     }
 
     private static void retireShard(Shard shard, Situation situation, Draft draft) {

@@ -161,7 +161,8 @@ public final class RollRule implements Rule {
         return shard.seats().stream()
                 .flatMap(seat -> seat.keeper().stream())
                 .filter(member -> outdated(member, situation))
-                .min(Comparator.comparing(Member::ownsSlots)
+                .min(Comparator.comparing((Member member) -> member.ownsSlots()
+                                || situation.primaryOf(shard).filter(member::is).isPresent())
                         // A member that is not in sync comes first: the change may be what mends it.
                         .thenComparing(Member::inSync)
                         .thenComparingInt(Member::ordinal));

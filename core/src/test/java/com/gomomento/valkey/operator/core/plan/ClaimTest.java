@@ -4,9 +4,11 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Slots that come back empty wait for whoever may have them, and for nobody else. */
@@ -59,6 +61,20 @@ class ClaimTest {
         assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).isNotEmpty();
         scene.nodes.forEach(node -> node.createdAt = scene.now.minusSeconds(100));
         assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).isEmpty();
+    }
+
+    @Test
+    void aNewClusterSaysThatItsFirstClaimWaits() {
+        Scene scene = Scene.active(1, 0);
+        scene.published = Optional.of(ClusterState.CREATING);
+        scene.node(0, 0).slots = SlotSet.EMPTY;
+        scene.node(0, 0).recorded = false;
+
+        Plan plan = scene.plan();
+
+        assertThat(actions(plan, ValkeyAction.ClaimSlots.class)).isEmpty();
+        assertThat(plan.status().state()).isEqualTo(ClusterState.CREATING);
+        assertThat(plan.status().message()).contains("assigning the slots");
     }
 
     @Test

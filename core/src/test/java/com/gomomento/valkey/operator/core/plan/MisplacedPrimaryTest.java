@@ -54,6 +54,23 @@ class MisplacedPrimaryTest {
         assertThat(home.primary()).isEqualTo(scene.node(1, 0).id);
     }
 
+    /** The other replicas may be unable to take over, for example because they lack a module of the stray. */
+    @Test
+    void aNewPodOfTheShardCopiesTheStray() {
+        Scene scene = Scene.active(2, 1);
+        SceneNode stray = scene.node(1, 1);
+        stray.succeeds(scene.node(0, 0), 9);
+        scene.node(0, 0).follows = Optional.of(stray);
+        scene.nodes.remove(scene.node(0, 1));
+        SceneNode fresh = scene.add(0, 1);
+        fresh.met = true;
+
+        Replicate replicate = only(scene.plan(), Replicate.class);
+
+        assertThat(replicate.node()).isEqualTo(fresh.name);
+        assertThat(replicate.primary()).isEqualTo(stray.id);
+    }
+
     @Test
     void itWaitsForAReplicaInSync() {
         Scene scene = Scene.active(2, 1);

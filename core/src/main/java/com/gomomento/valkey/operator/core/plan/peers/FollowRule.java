@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -50,10 +51,12 @@ public final class FollowRule implements Rule {
                     .forEach(owner -> draft.act(new ValkeyAction.BumpEpoch(owner.name(), owner.liveId())));
         }
         for (Shard shard : situation.shards().values()) {
-            if (shard.lead().isEmpty() || (shard.owner().isEmpty() && !situation.complete())) {
+            // A new pod may be the only one to which a misplaced primary can hand the shard back.
+            Optional<Member> primary = MisplacedPrimaries.of(shard, situation).or(shard::lead);
+            if (primary.isEmpty() || (shard.owner().isEmpty() && !situation.complete())) {
                 continue;
             }
-            Member lead = shard.lead().orElseThrow();
+            Member lead = primary.get();
             for (Member member : shard.live()) {
                 if (misjudged(member, lead, situation)) {
                     draft.act(new ValkeyAction.BumpEpoch(lead.name(), lead.liveId()));

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import java.util.List;
+import java.util.Optional;
 
 /** Members that lead a shard for which they were not made, and the replicas that they lead. */
 public final class MisplacedPrimaries {
@@ -30,6 +31,16 @@ public final class MisplacedPrimaries {
                                 .noneMatch(other ->
                                         other.shard().equals(member.shard()) && cluster.isBelievedOwner(other)))
                 .toList();
+    }
+
+    /** Returns the member of another shard that has the slots of this one, if this one has no owner of its own. */
+    public static Optional<Member> of(Shard shard, Situation situation) {
+        return situation.misplacedPrimaries().stream()
+                .filter(stray -> led(
+                                stray, situation.cluster(), situation.spec().shards())
+                        .stream()
+                        .anyMatch(member -> member.shard().equals(shard.id())))
+                .findFirst();
     }
 
     /** True if a member of another shard leads this one. */

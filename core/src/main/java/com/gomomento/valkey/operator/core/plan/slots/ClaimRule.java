@@ -68,6 +68,9 @@ public final class ClaimRule implements Rule {
         Optional<String> obstacle =
                 awaited.map(member -> member.name() + " answers").or(() -> obstacle(situation));
         if (obstacle.isPresent()) {
+            if (situation.formed() && !situation.hasBeenActive() && awaited.isEmpty()) {
+                draft.because(Reason.Kind.PROGRESS, "assigning the slots");
+            }
             draft.waitUntil(obstacle.get());
             return;
         }

@@ -189,7 +189,6 @@ public final class StatusWriter {
         if (creationFailure(situation, draft).isPresent()) {
             return ClusterState.FAILED;
         }
-        // The first claim may wait for something that no rule reports, such as a deleted ValkeyNode.
         if (draft.reasons().isEmpty() && situation.formed() && situation.complete()) {
             return ClusterState.ACTIVE;
         }

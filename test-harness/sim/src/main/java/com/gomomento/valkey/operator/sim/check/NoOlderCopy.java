@@ -46,6 +46,10 @@ public final class NoOlderCopy extends Invariant {
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         if (verb == WriteListener.Verb.CREATE && after.content() instanceof Content.Pod pod) {
+            if (pod.claim().isEmpty()) {
+                // A cluster begins without storage, and may get some before the next regular look.
+                synced.update();
+            }
             Optional.ofNullable(pod.annotations().get(Start.ANNOTATION))
                     .flatMap(Start::parse)
                     .ifPresent(start -> {

@@ -215,11 +215,11 @@ public final class SyncedWrites {
                 ? Stream.concat(spared.stream(), claims(cluster).stream().flatMap(claim -> disk(claim).stream()))
                         .toList()
                 : List.of();
-        List<Stored> skipped =
+        List<Stored> skippedClaims =
                 truth.api().list(Kind.CLAIM).stream().filter(this::isSkipped).toList();
         List<Disk> given =
-                skipped.stream().flatMap(claim -> disk(claim).stream()).toList();
-        boolean anyGivenStays = skipped.stream().anyMatch(claim -> !claim.terminating());
+                skippedClaims.stream().flatMap(claim -> disk(claim).stream()).toList();
+        boolean anyGivenStays = skippedClaims.stream().anyMatch(claim -> !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
             forgiveTracelessPromotion(debt);
@@ -290,7 +290,8 @@ public final class SyncedWrites {
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()))
                 .max(Comparator.comparingLong(primary -> primary.server().configEpoch()));
         newest.filter(primary -> takesOver(debt, primary)).ifPresent(primary -> {
-            boolean isBack = ledBefore(primary, debt)
+            // The operator may have raised its epoch above the successor's.
+            boolean isBack = (debt.owners.contains(primary) || reignedEarlier(primary, debt))
                     && givenUp.contains(debt.owners.getLast().podUid());
             if (isBack || wasPromotedByHand(primary, debt)) {
                 succeed(debt, primary);
@@ -322,12 +323,16 @@ public final class SyncedWrites {
     /** True for an earlier primary of the key's slot, also if the key was first written after it had been outvoted. */
     private boolean ledBefore(Roster.Instance primary, Debt debt) {
         return debt.owners.contains(primary)
-                || debt.owner()
-                        .filter(last -> sameShard(last, primary)
-                                && reigns.indexOf(primary.podUid()) < reigns.indexOf(last.podUid())
-                                && primary.server().configEpoch()
-                                        < last.server().configEpoch())
-                        .isPresent();
+                || (reignedEarlier(primary, debt)
+                        && primary.server().configEpoch()
+                                < debt.owners.getLast().server().configEpoch());
+    }
+
+    private boolean reignedEarlier(Roster.Instance primary, Debt debt) {
+        return debt.owner()
+                .filter(last ->
+                        sameShard(last, primary) && reigns.indexOf(primary.podUid()) < reigns.indexOf(last.podUid()))
+                .isPresent();
     }
 
     private static boolean sameShard(Roster.Instance one, Roster.Instance other) {

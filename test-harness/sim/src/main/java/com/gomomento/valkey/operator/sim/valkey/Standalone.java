@@ -118,8 +118,9 @@ public final class Standalone {
         }
     }
 
-    /** {@code SHUTDOWN NOSAVE NOW}. */
+    /** {@code SHUTDOWN NOSAVE NOW}. A real server syncs its append-only file all the same. */
     public void shutdownNow() {
+        server.persistence().ifPresent(files -> files.disk().sync());
         network.exit(server);
     }
 

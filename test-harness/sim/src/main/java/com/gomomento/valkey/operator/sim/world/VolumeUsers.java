@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.VolumeClaim;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -48,7 +49,7 @@ final class VolumeUsers {
             return;
         }
         for (Stored cluster : world.truth().clusters()) {
-            String status = cluster.cluster().status().map(Object::toString).orElse("");
+            String status = status(cluster);
             skip(
                     cluster,
                     claim -> status.contains(claim.key().name())
@@ -56,12 +57,9 @@ final class VolumeUsers {
                                     .filter(world.machines()::isDead)
                                     .isPresent());
             deleteLockedPods(cluster, status);
-            if (status.contains("deleted clusters of this name have left")) {
-                deleteUnwrittenClaims(cluster);
-            }
         }
         for (Stored claim : world.api().list(Kind.CLAIM)) {
-            if (!claim.terminating() && isToBeDeleted(claim)) {
+            if (!claim.terminating() && (isToBeDeleted(claim) || isInTheWay(claim.claim()))) {
                 world.trace().tell("user", "deletes " + claim.key());
                 world.api().delete(claim.key(), 0);
             }
@@ -69,16 +67,29 @@ final class VolumeUsers {
         begin();
     }
 
-    /** The status asks the user to choose between the claims of several deleted clusters. Those that no server has used go. */
-    private void deleteUnwrittenClaims(Stored cluster) {
-        for (Stored claim : world.api().list(Kind.CLAIM)) {
-            if (!claim.terminating()
-                    && claim.claim().cluster().equals(cluster.key().name())
-                    && !claim.claim().annotations().containsKey(VolumeNotes.POSITION)) {
-                world.trace().tell("user", "deletes " + claim.key());
-                world.api().delete(claim.key(), 0);
-            }
-        }
+    /** The status asks the user to choose between the claims of several deleted clusters. The cluster that ran last wins. */
+    private boolean isInTheWay(VolumeClaim claim) {
+        boolean asked = world.truth().clusters().stream()
+                .anyMatch(cluster -> cluster.key().name().equals(claim.cluster())
+                        && status(cluster).contains("deleted clusters of this name have left"));
+        return asked && !(isWritten(claim) && isOfTheLastCluster(claim));
+    }
+
+    private boolean isOfTheLastCluster(VolumeClaim claim) {
+        return world.api().list(Kind.CLAIM).stream()
+                .filter(other -> other.claim().cluster().equals(claim.cluster()) && isWritten(other.claim()))
+                .max(Comparator.comparing(Stored::createdAt))
+                .map(last -> last.claim().annotations().get(VolumeNotes.CLUSTER))
+                .filter(uid -> uid.equals(claim.annotations().get(VolumeNotes.CLUSTER)))
+                .isPresent();
+    }
+
+    private static boolean isWritten(VolumeClaim claim) {
+        return claim.annotations().containsKey(VolumeNotes.POSITION);
+    }
+
+    private static String status(Stored cluster) {
+        return cluster.cluster().status().map(Object::toString).orElse("");
     }
 
     /** Somebody has taken the operator's rights on a server that has started from a volume. The status asks for that pod to be deleted. */

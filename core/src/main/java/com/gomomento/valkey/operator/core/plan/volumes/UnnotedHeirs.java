@@ -42,9 +42,13 @@ final class UnnotedHeirs {
         return other.nodes().isEmpty()
                 && !other.isSuperseded()
                 && writtenAt(other).isAfter(writtenAt(best))
-                && (VolumeNotes.standing(other.volume()) == VolumeNotes.Standing.HEIR
-                        || wasDemotedUnseen(best)
-                        || electionHasNoKnownWinner(situation));
+                && (mayBeHeir(other.volume()) || wasDemotedUnseen(best) || electionHasNoKnownWinner(situation));
+    }
+
+    /** A takeover does not wait for its note. If the operator has never been able to annotate a claim, a missing note says nothing. */
+    private static boolean mayBeHeir(Volume volume) {
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.HEIR
+                || VolumeNotes.position(volume).isEmpty();
     }
 
     /** True if the operator has known a replica's volume only as that of a primary. */

@@ -145,6 +145,22 @@ class FillTest {
                 });
     }
 
+    /** The second primary's own shard may have no memory for the data of two shards. */
+    @Test
+    void duringARestoreASecondPrimaryGivesItsSlotsToAShardThatHasNone() {
+        BackupScene world = BackupScene.copying(OLD);
+        SceneNode emptied = world.scene.node(1, 0);
+        SceneNode second = world.scene.add(0, 5);
+        second.met = true;
+        second.slots = emptied.slots;
+        emptied.slots = SlotSet.EMPTY;
+
+        assertThat(Plans.only(world.step(), ValkeyAction.MoveSlots.class)
+                        .target()
+                        .name())
+                .isEqualTo(emptied.name);
+    }
+
     /** A user who went back to Restore would otherwise get old keys into slots to which clients have written. */
     @Test
     void aRefillThatTheUserGivesUpEndsBeforeAnOpenServerGetsItsSlots() {

@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -301,6 +302,26 @@ class ScaleTest {
         scene.node(2, 0).hangs = false;
         drained(scene, 2, 0);
         assertThat(only(scene.plan(), ValkeyAction.MoveSlots.class).slots()).isEqualTo(last);
+    }
+
+    @Test
+    void theLastSlotsStayWhileTheTargetStillCountsADeadPrimaryInPlaceOfItsSuccessor() {
+        Scene scene = Scene.active(3, 0);
+        scene.shards = 1;
+        SceneNode survivor = scene.node(0, 0);
+        SceneNode leaving = scene.node(1, 0);
+        SceneNode recovered = scene.node(2, 0);
+        SlotSet last = leaving.slots.first(500);
+        survivor.slots = survivor.slots.plus(leaving.slots.minus(last));
+        leaving.slots = last;
+        NodeId dead = new NodeId("d".repeat(40));
+        survivor.delusions.put(dead, Optional.of(Plans.primaryLine(dead, recovered.slots, true)));
+        survivor.delusions.put(recovered.id, Optional.of(Plans.primaryLine(recovered.id, SlotSet.EMPTY, false)));
+
+        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isEmpty();
+
+        survivor.delusions.clear();
+        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isNotEmpty();
     }
 
     /**

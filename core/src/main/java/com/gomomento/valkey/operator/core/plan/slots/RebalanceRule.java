@@ -77,7 +77,7 @@ public final class RebalanceRule implements Rule {
         List<SlotHolder> holders = SlotHolder.of(situation);
         // A mover writes to one primary of each shard, so it waits for these moves. All others wait for the mover.
         Optional<ShareOut> forMover = Filling.of(situation)
-                .map(_ -> ShareOut.withinShards(holders))
+                .map(fill -> ShareOut.ofSecondPrimaries(holders, fill.isBootstrapping()))
                 .filter(within -> !within.moves().isEmpty());
         ShareOut shareOut = forMover.orElseGet(() -> ShareOut.of(holders, situation));
         // While a migration runs, its slots still count as the source's. That is different only if the spec has
@@ -335,18 +335,18 @@ public final class RebalanceRule implements Rule {
                 .filter(member -> member.ownsSlots() && member.serves() && !member.is(source))
                 .map(Member::liveId)
                 .collect(Collectors.toSet());
-        Set<NodeId> owners = new TreeSet<>(situation.believedOwners().keySet());
-        owners.remove(source.liveId());
         int leaving = busy.size() / 2;
         return situation.live().stream()
                 .filter(member -> serving.contains(member.liveId()))
                 .map(member -> member.answer().orElseThrow().view())
                 .allMatch(view -> {
-                    long reached = owners.stream()
-                            .filter(serving::contains)
-                            .filter(id -> view.of(id)
-                                    .filter(line -> line.health() == Health.OK)
-                                    .isPresent())
+                    // A server counts by its own view, which may still have a dead primary in place of its successor.
+                    Set<NodeId> owners =
+                            new TreeSet<>(situation.believedOwners().keySet());
+                    view.voters().forEach(line -> owners.add(line.id()));
+                    owners.remove(source.liveId());
+                    long reached = view.voters().stream()
+                            .filter(line -> serving.contains(line.id()) && line.health() == Health.OK)
                             .count();
                     return reached == owners.size() || 2 * (reached - leaving) > owners.size() - leaving;
                 });

@@ -9,6 +9,8 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -48,20 +50,26 @@ record ShareOut(List<SlotMoves.Move> moves, SlotSizes sizes) {
         return new ShareOut(settled ? List.of() : WeighedMoves.plan(shares, weights(sizes)), sizes);
     }
 
-    /** Returns only the moves by which a shard's owner gets the slots of a second primary of the same shard. */
-    static ShareOut withinShards(List<SlotHolder> holders) {
+    /**
+     * Returns only the moves that leave each shard with one primary. A second primary gives its slots to its shard's owner. During a
+     * restore all shards are closed to clients, so the shard with the fewest slots gets them instead, because it has the most room.
+     */
+    static ShareOut ofSecondPrimaries(List<SlotHolder> holders, boolean restoring) {
         List<ShardId> shards =
                 holders.stream().map(holder -> holder.shard().id()).toList();
-        return new ShareOut(
-                IntStream.range(0, holders.size())
-                        .mapToObj(from -> new SlotMoves.Move(
-                                from,
-                                shards.indexOf(shards.get(from)),
-                                holders.get(from).slots()))
-                        .filter(move ->
-                                move.from() != move.to() && !move.slots().isEmpty())
-                        .toList(),
-                SlotSizes.UNKNOWN);
+        Optional<Integer> emptiest = IntStream.range(0, holders.size())
+                .boxed()
+                .filter(at -> restoring && holders.get(at).stays())
+                .min(Comparator.comparingInt(at -> holders.get(at).slots().size()));
+        List<SlotMoves.Move> moves = new ArrayList<>();
+        for (int from = 0; from < holders.size(); from++) {
+            int owner = shards.indexOf(shards.get(from));
+            SlotSet slots = holders.get(from).slots();
+            if (from != owner && !slots.isEmpty()) {
+                moves.add(new SlotMoves.Move(from, emptiest.orElse(owner), slots));
+            }
+        }
+        return new ShareOut(moves, SlotSizes.UNKNOWN);
     }
 
     /**

@@ -60,6 +60,7 @@ import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.plan.volumes.InheritanceRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RetireVolumesRule;
+import com.gomomento.valkey.operator.core.plan.volumes.SkippedPrimaryRule;
 import com.gomomento.valkey.operator.core.plan.volumes.VolumeNotesRule;
 import com.gomomento.valkey.operator.core.plan.volumes.VolumeSizeRule;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -94,6 +95,7 @@ public final class Planner {
             new UnreachableMemberRule(),
             new FenceRule(),
             new TakeoverRule(),
+            new SkippedPrimaryRule(),
             new LostShardRule(),
             new MaxmemoryRule(),
             new ClaimRule(),

@@ -82,10 +82,20 @@ class NewestVolumeTest {
         plan = world.step();
         assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).isEmpty();
         assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
+        plan = world.stepAfter(60);
+        assertThat(VolumeScene.said(plan)).contains("to go on with the older data of pod " + replica.name);
+        assertThat(plan.status().loss()).isEmpty();
 
         world.skip(primary);
         plan = world.step();
         assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).hasSize(1);
+        assertThat(plan.status().loss().orElseThrow())
+                .startsWith("shard 0 goes on with the older data of pod " + replica.name
+                        + ": the writes that only volume " + volumeOf(primary) + " has are gone");
+        assertThat(VolumeScene.only(VolumeAction.Mark.class, plan))
+                .filteredOn(mark -> mark.volume().name().equals(volumeOf(primary)))
+                .singleElement()
+                .satisfies(mark -> assertThat(mark.annotations()).containsEntry(VolumeNotes.STANDING, "SKIPPED"));
         assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
     }
 
@@ -322,6 +332,18 @@ class NewestVolumeTest {
         });
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(wins ? replica : primary));
+    }
+
+    @Test
+    void aReplicaWhoseClaimCouldNeverBeAnnotatedCountsAsAnHeir() {
+        world.kill(List.of(primary, replica));
+        world.reread(replica, files -> {
+            files.nodes = Optional.empty();
+            files.writtenAt = Scene.NOW.plusSeconds(1);
+        });
+        world.change(replica, volume -> volume.notes.remove(VolumeNotes.POSITION));
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
     }
 
     @ParameterizedTest

@@ -149,18 +149,22 @@ record Outage(
      * data. The replica takes over only if the user skips that volume.
      */
     private static boolean isBehindAVolume(Member replica, Skips skips, Situation situation) {
+        return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skips.has(volume));
+    }
+
+    /** Returns the complete volumes with writes that a dead primary's replica has never copied. */
+    static Stream<Volume> volumesAheadOf(Member replica, Situation situation) {
         Optional<NodeId> dead =
                 replica.follows().filter(id -> situation.standing(id).isEmpty());
         if (dead.isEmpty()) {
-            return false;
+            return Stream.empty();
         }
         Predicate<Position> ahead = position -> position.id().equals(dead.get())
                 ? !replica.wasInSync()
                 : situation.lost(dead.get()).isEmpty() && hasSucceeded(position, dead.get(), replica);
         return situation.cluster().volumes().own().stream()
                 .filter(volume -> VolumeNotes.position(volume).filter(ahead).isPresent())
-                .anyMatch(volume ->
-                        VolumeNotes.has(volume, VolumeNotes.COMPLETE) && !volume.terminating() && !skips.has(volume));
+                .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE));
     }
 
     /** True if a position is that of a later primary than the one that a replica still believes in. */

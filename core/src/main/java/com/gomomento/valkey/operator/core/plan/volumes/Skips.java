@@ -59,11 +59,15 @@ final class Skips {
         List<Candidate> rest = outage.candidates().stream()
                 .filter(other -> !other.volume().equals(volume) && !has(other.volume()))
                 .toList();
-        String price = rest.stream()
-                .filter(Candidate::isUsable)
-                .max(Candidate.BY_DATA)
-                .map(next -> "from volume " + next.volume().name() + " and lose the writes after "
-                        + next.reading().orElseThrow().writtenAt())
+        String price = outage.members().stream()
+                .filter(member -> member.live() && member.holdsCopy())
+                .findFirst()
+                .map(replica -> "with the older data of pod " + replica.name())
+                .or(() -> rest.stream()
+                        .filter(Candidate::isUsable)
+                        .max(Candidate.BY_DATA)
+                        .map(next -> "from volume " + next.volume().name() + " and lose the writes after "
+                                + next.reading().orElseThrow().writtenAt()))
                 .orElse(
                         rest.stream().anyMatch(Candidate::isOutOfReach)
                                 ? "from an older volume, if one can be read"

@@ -78,6 +78,7 @@ public final class InvalidIsInert extends Invariant {
                     .add(spec.server().image());
             if (truth().roster().existing(cluster.uid()).stream()
                     .noneMatch(process -> process.server().answers()
+                            && !truth().machines().isHidden(process.podUid())
                             && !process.server().report().self().slots().isEmpty())) {
                 allowEarlierImages(key.name(), spec);
             }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -137,11 +139,22 @@ public final class NoOlderCopy extends Invariant {
         for (Stored claim : synced.claims(debt.cluster)) {
             boolean hasKey = synced.disk(claim)
                     .filter(disk -> !disk.isMounted() && disk.isUpToDate() && disk.syncedVersion(debt.name) > 0)
+                    .filter(disk -> !namesOtherSlots(disk.read(), debt.slot()))
                     .isPresent();
             check(
                     !startedEmpty || !hasKey || !claim.claim().shard().equals(owner.shard()),
                     () -> owner + " has started empty, though " + claim.key() + " has data of its shard");
         }
+    }
+
+    /** A replica that somebody has made follow another shard keeps its old keys until its first sync, and its files don't tell. */
+    private static boolean namesOtherSlots(Reading files, int slot) {
+        return files.nodes()
+                .map(Reading.Nodes::position)
+                .filter(position -> position.role() == Role.REPLICA
+                        && !position.slots().isEmpty()
+                        && !position.slots().contains(slot))
+                .isPresent();
     }
 
     private void checkTold(String clusterUid, long sinceMillis) {

@@ -111,6 +111,11 @@ public final class Machines {
         hidden = machine;
     }
 
+    /** True if a partition hides the pod from at least one operator. */
+    public boolean isHidden(String podUid) {
+        return container(podUid).filter(on -> hidden.test(on.machine())).isPresent();
+    }
+
     private boolean isCutOff(String machine) {
         return isolated.contains(machine) || (silent.contains(machine) && hidden.test(machine));
     }

@@ -90,12 +90,13 @@ final class NextLedger {
         int shards = situation.spec().shards();
         Optional<Ledger.Moving> before = situation.ledger().moving().filter(moving -> moving.shards() == shards);
         boolean known = before.filter(moving -> !moving.sizes().isEmpty()).isPresent();
-        if (draft.slotsToMove().isEmpty() || (known && draft.doOthersMoveSlots())) {
+        if (draft.resharding().slotsLeft().isEmpty()
+                || (known && draft.resharding().wasBegunByOthers())) {
             // The sizes say that this is even. Without them, the numbers of slots would look uneven. What
             // another operator moves after this is even enough, too: otherwise both would go on for ever.
             return before.filter(ignored -> known).map(moving -> new Ledger.Moving(shards, 0, moving.sizes()));
         }
-        int remaining = draft.slotsToMove().getAsInt();
+        int remaining = draft.resharding().slotsLeft().getAsInt();
         return before.filter(moving -> moving.slots() >= remaining)
                 .or(() -> Optional.of(new Ledger.Moving(
                         shards, remaining, before.map(Ledger.Moving::sizes).orElse(SlotSizes.UNKNOWN))));

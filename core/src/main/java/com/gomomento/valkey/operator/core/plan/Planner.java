@@ -85,62 +85,70 @@ public final class Planner {
 
     private static final Duration HALTED_POLL = Duration.ofSeconds(30);
 
-    private static final List<Rule> RULES = List.of(
-            new SharedObjectsRule(),
-            new InheritanceRule(),
-            new RecoveryRule(),
-            new MembershipRule(),
-            new OutdatedPendingPodRule(),
-            new DiagnosisRule(),
-            new UnreachableMemberRule(),
-            new FenceRule(),
-            new TakeoverRule(),
-            new SkippedPrimaryRule(),
-            new LostShardRule(),
-            new MaxmemoryRule(),
-            new ClaimRule(),
-            new MeetRule(),
-            new FollowRule(),
-            new ForgetRule(),
-            new OpenSlotsRule(),
-            new RebalanceRule(),
-            new HandoverRule(),
-            new MisplacedPrimaryRule(),
-            new DirectivesRule(),
-            new AppendOnlyFileRule(),
-            new ResizeRule(),
-            new SafeCopiesRule(),
-            new ModulesRule(),
-            new RollRule(),
-            new RetireRule(),
-            new SpreadRule(),
-            new MoveApartRule(),
-            new BudgetRule(),
-            new BookkeepingRule(),
-            new VolumeSizeRule(),
-            new RetireVolumesRule(),
-            new VolumeNotesRule(),
-            new AccessRule(),
-            new PrimaryRouteRule(),
-            new StandaloneServicesRule(),
-            new ExternalServiceRule(),
-            new AnnounceRule(),
-            new ConnectionRule(),
-            new FillRule(),
-            new MetadataRule(),
-            new ClusterNoteRule(),
-            new LeftoverRule());
+    /** Rules with one purpose, in the order in which they run. */
+    record Group(String name, List<Rule> rules) {
 
-    /** Rules that change what runs. They rest while no usable spec is known. */
-    private static final Set<Class<? extends Rule>> CHANGES = Set.of(
-            RebalanceRule.class,
-            HandoverRule.class,
-            DirectivesRule.class,
-            RollRule.class,
-            SpreadRule.class,
-            MoveApartRule.class,
-            VolumeSizeRule.class,
-            MetadataRule.class);
+        Group(String name, Rule... rules) {
+            this(name, List.of(rules));
+        }
+    }
+
+    /** A rule sees the actions, reasons and notes of the rules before it. {@link Draft} says which rules rely on which. */
+    static final List<Group> GROUPS = List.of(
+            new Group("What new pods need", new SharedObjectsRule()),
+            // Later rules must not take a shard for lost while its data is on a volume.
+            new Group("Starts from volumes", new InheritanceRule(), new RecoveryRule()),
+            new Group(
+                    "Missing and broken pods",
+                    new MembershipRule(),
+                    new OutdatedPendingPodRule(),
+                    new DiagnosisRule(),
+                    new UnreachableMemberRule()),
+            new Group(
+                    "Failed primaries",
+                    new FenceRule(),
+                    new TakeoverRule(),
+                    new SkippedPrimaryRule(),
+                    new LostShardRule()),
+            // A server gets slots only once its maxmemory is safe.
+            new Group(
+                    "Joining and leaving the cluster",
+                    new MaxmemoryRule(),
+                    new ClaimRule(),
+                    new MeetRule(),
+                    new FollowRule(),
+                    new ForgetRule()),
+            // Planned failovers and rolling updates wait while slots move.
+            new Group("Resharding", new OpenSlotsRule(), new RebalanceRule()),
+            // A plan has at most one disruption, and the earlier rule gets it.
+            new Group("Planned failovers", new HandoverRule(), new MisplacedPrimaryRule()),
+            new Group(
+                    "Running servers",
+                    new DirectivesRule(),
+                    new AppendOnlyFileRule(),
+                    new ResizeRule(),
+                    new SafeCopiesRule(),
+                    new ModulesRule()),
+            new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
+            // These act only if no rule before them has anything to do.
+            new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
+            new Group("Records of pods", new BudgetRule(), new BookkeepingRule()),
+            // VolumeNotesRule writes the annotations that all rules before it have asked for.
+            new Group("Volumes", new VolumeSizeRule(), new RetireVolumesRule(), new VolumeNotesRule()),
+            new Group(
+                    "Clients",
+                    new AccessRule(),
+                    new PrimaryRouteRule(),
+                    new StandaloneServicesRule(),
+                    new ExternalServiceRule(),
+                    new AnnounceRule(),
+                    new ConnectionRule()),
+            // The mover starts only if no rule before it reports a problem.
+            new Group("Restores and imports", new FillRule()),
+            new Group("Labels and annotations", new MetadataRule(), new ClusterNoteRule(), new LeftoverRule()));
+
+    private static final List<Rule> RULES =
+            GROUPS.stream().flatMap(group -> group.rules().stream()).toList();
 
     private Planner() {}
 
@@ -322,8 +330,7 @@ public final class Planner {
         boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
         for (Rule rule : rules) {
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.
-            boolean allowed =
-                    (declared && (valid || rule instanceof RebalanceRule)) || !CHANGES.contains(rule.getClass());
+            boolean allowed = rule instanceof Rule.Repair || (declared && (valid || rule instanceof RebalanceRule));
             if (allowed && (!collected || rule instanceof TakeoverRule)) {
                 draft.speaks(rule.getClass());
                 rule.apply(situation, draft);

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/dev/DECISIONS.md is made from the rules' own Javadoc, grouped by room. Written anew with
+ * docs/dev/DECISIONS.md is made from the rules' own Javadoc, in the planner's groups. Written anew with
  * {@code -Dtest.jvm.args=-Dtranscripts.write=true}.
  */
 class DecisionTableTest {
@@ -35,50 +35,39 @@ class DecisionTableTest {
     }
 
     private static String page() throws IOException {
-        Map<String, List<Integer>> rooms = new LinkedHashMap<>();
-        List<Rule> rules = Planner.rules();
-        for (int i = 0; i < rules.size(); i++) {
-            rooms.computeIfAbsent(rules.get(i).getClass().getPackageName(), room -> new ArrayList<>())
-                    .add(i);
-        }
         StringBuilder page = new StringBuilder("""
                 # Decisions
 
-                What the planner does. The number says when a rule speaks: rule 1 is asked first. Generated from the rules' Javadoc, which
-                also says what evidence each rule needs and what is checked once more just before its action.
+                The planner runs these rules from top to bottom in each step. A *repair* also runs while the spec is Invalid, and a *change*
+                does not. Each name begins with its package under `core.plan`. This page is generated from the rules' Javadoc, which also
+                says what evidence each rule needs and what is checked once more just before its action.
                 """);
-        for (Map.Entry<String, List<Integer>> room : rooms.entrySet()) {
-            String name = room.getKey().substring(room.getKey().lastIndexOf('.') + 1);
-            page.append("\n## `")
-                    .append(name)
-                    .append("`: ")
-                    .append(question(name))
-                    .append("\n\n| | rule | if | then | [keeps](INVARIANTS.md) |\n|---|---|---|---|---|\n");
-            for (int i : room.getValue()) {
-                describe(i + 1, name, rules.get(i).getClass().getSimpleName(), page);
+        for (Planner.Group group : Planner.GROUPS) {
+            page.append("\n## ")
+                    .append(group.name())
+                    .append("\n\n| rule | kind | if | then | [keeps](INVARIANTS.md) |\n|---|---|---|---|---|\n");
+            for (Rule rule : group.rules()) {
+                page.append(row(rule));
             }
         }
         return page.toString();
     }
 
-    private static void describe(int number, String room, String rule, StringBuilder page) throws IOException {
-        List<String> paragraphs = paragraphs(source(room, rule));
+    private static String row(Rule rule) throws IOException {
+        String name = rule.getClass().getSimpleName();
+        String room = rule.getClass().getPackageName().replaceFirst(".*\\.", "");
+        List<String> paragraphs = paragraphs(source(room, name));
         Map<String, String> said = new LinkedHashMap<>();
         for (String part : PARTS) {
-            said.put(part, firstSentence(said(part, paragraphs, rule)));
+            said.put(part, firstSentence(said(part, paragraphs, name)));
         }
-        page.append("| %d | `%s` | %s | %s | %s |\n"
-                .formatted(number, rule, said.get("Gap"), said.get("Action"), said.get("Invariants")));
+        String kind = rule instanceof Rule.Repair ? "repair" : "change";
+        return "| `%s.%s` | %s | %s | %s | %s |\n"
+                .formatted(room, name, kind, said.get("Gap"), said.get("Action"), said.get("Invariants"));
     }
 
     private static String firstSentence(String text) {
         return text.replaceFirst("\\.( [A-Z].*)?$", "");
-    }
-
-    /** Returns the first sentence of a room's description, which is the question that its rules answer. */
-    private static String question(String room) throws IOException {
-        String text = paragraphs(source(room, "package-info")).getFirst();
-        return text.substring(0, text.indexOf('?') + 1);
     }
 
     private static String source(String room, String type) throws IOException {

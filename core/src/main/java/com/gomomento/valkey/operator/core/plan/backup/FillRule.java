@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S26, S27.
  */
-public final class FillRule implements Rule {
+public final class FillRule implements Rule.Repair {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     @Override

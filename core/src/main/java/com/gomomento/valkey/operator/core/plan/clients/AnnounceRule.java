@@ -29,7 +29,7 @@ import java.util.function.Function;
  *
  * <p>Invariants: S25.
  */
-public final class AnnounceRule implements Rule {
+public final class AnnounceRule implements Rule.Repair {
     private static final String BY_NAME = "hostname";
     private static final Duration GOSSIP_POLL = Duration.ofMillis(200);
 

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S14, S19.
  */
-public final class ConnectionRule implements Rule {
+public final class ConnectionRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         KubernetesView view = situation.cluster().kubernetes();

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S14, S24.
  */
-public final class ExternalServiceRule implements Rule {
+public final class ExternalServiceRule implements Rule.Repair {
     private static final ServiceName NAME = ServiceName.EXTERNAL;
 
     @Override

@@ -28,7 +28,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S14, S22.
  */
-public final class PrimaryRouteRule implements Rule {
+public final class PrimaryRouteRule implements Rule.Repair {
     /** kube-proxy applies one change a second, so an empty EndpointSlice just before a promotion would keep clients waiting. */
     private static final Duration PROMOTING = Duration.ofSeconds(1);
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S14, S24.
  */
-public final class StandaloneServicesRule implements Rule {
+public final class StandaloneServicesRule implements Rule.Repair {
     /**
      * A replica stays in the Service for this long without its link, which is enough for a failover. kube-proxy applies one change a second,
      * so a write just before the promotion would keep the clients of the primary waiting.

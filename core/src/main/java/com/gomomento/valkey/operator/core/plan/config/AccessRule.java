@@ -28,7 +28,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S16, S18, S21.
  */
-public final class AccessRule implements Rule {
+public final class AccessRule implements Rule.Repair {
 
     /** A kubelet delivers files some 300 ms after their pod was touched. */
     private static final Duration POLL = Duration.ofMillis(200);

@@ -39,7 +39,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S16, S18.
  */
-public final class DirectivesRule implements Rule {
+public final class DirectivesRule implements Rule.Change {
 
     private static final Comparator<Member> REPLICAS_FIRST = Comparator.comparing(
                     (Member member) -> member.role().equals(Optional.of(Role.PRIMARY)))

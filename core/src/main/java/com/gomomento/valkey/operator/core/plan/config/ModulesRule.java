@@ -31,7 +31,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S3, S18.
  */
-public final class ModulesRule implements Rule {
+public final class ModulesRule implements Rule.Repair {
 
     private static final String LENIENT = "ignore";
 

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  *
  * <p>Invariants: S20.
  */
-public final class SafeCopiesRule implements Rule {
+public final class SafeCopiesRule implements Rule.Repair {
 
     /** Full syncs that keep failing wait from this long to {@link #LONGEST_PAUSE}. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(30);

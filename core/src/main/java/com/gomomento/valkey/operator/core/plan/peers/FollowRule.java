@@ -33,7 +33,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S5.
  */
-public final class FollowRule implements Rule {
+public final class FollowRule implements Rule.Repair {
 
     /** Gossip has reached all nodes long before this time is over. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -30,7 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S6, S7, S8, S9.
  */
-public final class ForgetRule implements Rule {
+public final class ForgetRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -31,7 +31,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S6, S8, S9.
  */
-public final class LostShardRule implements Rule {
+public final class LostShardRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

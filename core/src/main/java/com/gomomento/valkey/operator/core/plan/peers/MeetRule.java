@@ -31,7 +31,7 @@ import java.util.TreeSet;
  *
  * <p>Invariants: S10.
  */
-public final class MeetRule implements Rule {
+public final class MeetRule implements Rule.Repair {
 
     /** How many nodes introduce newcomers at the same time. Gossip from so many soon reaches any cluster. */
     private static final int MAX_HOSTS = 16;

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  *
  * <p>Invariants: S14, S18.
  */
-public final class BookkeepingRule implements Rule {
+public final class BookkeepingRule implements Rule.Repair {
 
     /** Annotations that the API server accepts only for new pods. Later it refuses everything that comes with them. */
     private static final Pattern FOR_NEW_PODS = Pattern.compile(

@@ -22,7 +22,7 @@ import java.util.OptionalInt;
  *
  * <p>Invariants: S3, S14.
  */
-public final class BudgetRule implements Rule {
+public final class BudgetRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S17, S31.
  */
-public final class ClusterNoteRule implements Rule {
+public final class ClusterNoteRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S14, S31.
  */
-public final class LeftoverRule implements Rule {
+public final class LeftoverRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -31,7 +31,7 @@ import java.util.Set;
  *
  * <p>Invariants: S14, S16.
  */
-public final class MembershipRule implements Rule {
+public final class MembershipRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

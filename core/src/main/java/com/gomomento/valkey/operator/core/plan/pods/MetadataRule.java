@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S14, S16, S18.
  */
-public final class MetadataRule implements Rule {
+public final class MetadataRule implements Rule.Change {
 
     /** A cluster may have more than a thousand objects, and a step must stay short enough to notice a failure. */
     private static final int MOST_WRITES = 48;

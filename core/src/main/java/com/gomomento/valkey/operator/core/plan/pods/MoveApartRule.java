@@ -26,7 +26,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S4, S12.
  */
-public final class MoveApartRule implements Rule {
+public final class MoveApartRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -24,7 +24,7 @@ import java.time.Duration;
  *
  * <p>Invariants: S3, L3.
  */
-public final class OutdatedPendingPodRule implements Rule {
+public final class OutdatedPendingPodRule implements Rule.Repair {
 
     /** A server that can be reached has answered within this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);

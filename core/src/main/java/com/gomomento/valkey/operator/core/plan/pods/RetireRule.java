@@ -35,7 +35,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S4, S6, S8, S12.
  */
-public final class RetireRule implements Rule {
+public final class RetireRule implements Rule.Repair {
 
     private static final int GRACE_SECONDS = 30;
 

@@ -33,7 +33,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S4, S12, S13.
  */
-public final class RollRule implements Rule {
+public final class RollRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {

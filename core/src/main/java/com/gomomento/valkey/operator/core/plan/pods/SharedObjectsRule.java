@@ -19,7 +19,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
  *
  * <p>Invariants: S14, S19.
  */
-public final class SharedObjectsRule implements Rule {
+public final class SharedObjectsRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

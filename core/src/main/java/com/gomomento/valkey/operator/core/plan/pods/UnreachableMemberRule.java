@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S4, S9, S12.
  */
-public final class UnreachableMemberRule implements Rule {
+public final class UnreachableMemberRule implements Rule.Repair {
 
     /** A pause of the operator's network or of a busy node is over by then. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);

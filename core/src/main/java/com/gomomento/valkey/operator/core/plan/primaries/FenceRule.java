@@ -23,7 +23,7 @@ import java.time.Instant;
  *
  * <p>Invariants: S3, S5.
  */
-public final class FenceRule implements Rule {
+public final class FenceRule implements Rule.Repair {
 
     /** Enough for a kubelet to report that the process has ended. */
     private static final int GRACE_SECONDS = 1;

@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S4, S5, S12, S13.
  */
-public final class HandoverRule implements Rule {
+public final class HandoverRule implements Rule.Change {
 
     /** A planned failover takes some milliseconds, so the loop looks often. */
     public static final Duration POLL = Duration.ofMillis(50);

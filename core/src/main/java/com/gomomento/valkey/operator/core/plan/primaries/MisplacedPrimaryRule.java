@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S5, S12.
  */
-public final class MisplacedPrimaryRule implements Rule {
+public final class MisplacedPrimaryRule implements Rule.Repair {
 
     private static final int GRACE_SECONDS = 30;
 

@@ -29,7 +29,7 @@ import java.util.Set;
  *
  * <p>Invariants: S5, S12.
  */
-public final class SpreadRule implements Rule {
+public final class SpreadRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {

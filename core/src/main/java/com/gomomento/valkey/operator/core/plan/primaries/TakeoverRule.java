@@ -38,7 +38,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S3, S5.
  */
-public final class TakeoverRule implements Rule {
+public final class TakeoverRule implements Rule.Repair {
 
     /** How long to wait for a silent sibling, which may have more data. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

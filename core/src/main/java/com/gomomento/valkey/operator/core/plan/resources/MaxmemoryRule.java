@@ -30,7 +30,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S20.
  */
-public final class MaxmemoryRule implements Rule {
+public final class MaxmemoryRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -35,7 +35,7 @@ import java.util.Set;
  *
  * <p>Invariants: S20.
  */
-public final class ResizeRule implements Rule {
+public final class ResizeRule implements Rule.Repair {
 
     /** The load of a server may change, and then the copy fits. */
     private static final Duration POLL = Duration.ofMillis(500);

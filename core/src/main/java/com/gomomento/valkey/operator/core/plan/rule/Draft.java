@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,7 +26,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A plan that is being made: rules add actions and reasons to it. Not shared between threads. */
+/**
+ * A plan that is being made. Rules add actions and reasons to it, and leave notes for later rules. Each note says who writes it and who
+ * reads it, because the writer must come first in {@code Planner.GROUPS}. Not shared between threads.
+ */
 public final class Draft {
 
     private static final Duration NOTICE_POLL = Duration.ofMillis(200);
@@ -48,11 +50,8 @@ public final class Draft {
     private final Attribution attribution = new Attribution("Planner");
     private final FillDraft fill = new FillDraft();
     private final VolumeDraft volumes = new VolumeDraft();
+    private final ReshardingDraft resharding = new ReshardingDraft();
     private SlotSet givenUp = SlotSet.EMPTY;
-    private OptionalInt slotsToMove = OptionalInt.empty();
-    private Optional<String> flowing = Optional.empty();
-    private boolean slotsWaitForPods;
-    private boolean othersMoveSlots;
     private boolean disrupts;
     private String disruption = "the previous failover";
     private Instant wakeAt;
@@ -127,7 +126,7 @@ public final class Draft {
         }
     }
 
-    /** Gives a member no slots in this plan, because clients could fill its server beyond the memory that it has. */
+    /** MaxmemoryRule notes that clients could fill a server beyond its memory. {@link #act} then drops what ClaimRule and RebalanceRule would give it. */
     public void keepEmpty(NodeName member) {
         keptEmpty.add(member);
     }
@@ -156,7 +155,7 @@ public final class Draft {
         }
     }
 
-    /** Notes that an earlier disruption is not over, so that this plan begins no other. Looks again after {@code poll}. */
+    /** Planner notes that an earlier failover is not over, so that {@link #disrupt} allows no other. Looks again after {@code poll}. */
     public void stillDisrupted(Duration poll) {
         disrupts = true;
         wakeWithin(poll);
@@ -173,7 +172,7 @@ public final class Draft {
                         && forget.node().equals(teller));
     }
 
-    /** Notes that data is gone for good. The status shows {@code sentence} in a condition. */
+    /** Any rule may note that data is gone for good. DataLoss shows {@code sentence} in a condition, and BackupHealth stores the time. */
     public void lost(String sentence) {
         losses.add(sentence);
     }
@@ -191,7 +190,7 @@ public final class Draft {
         return advice;
     }
 
-    /** Notes that a full sync from this member waits for memory. */
+    /** RebalanceRule notes that a move from this member waits for memory, and ResizeRule lends it some. */
     public void copiesFrom(Member source) {
         copySources.add(source.name());
     }
@@ -201,7 +200,7 @@ public final class Draft {
         return copySources.contains(member.name());
     }
 
-    /** Notes that the last owner of these slots is given up, so that they are about to have no owner. */
+    /** LostShardRule notes that it gives up the last owner of these slots. BackupHealth and NextLedger read it. */
     public void giveUp(SlotSet slots) {
         givenUp = givenUp.plus(slots);
     }
@@ -218,42 +217,13 @@ public final class Draft {
         return volumes;
     }
 
-    /** Notes how many slots are still to move, 1 or more. */
-    public void slotsToMove(int slots) {
-        slotsToMove = OptionalInt.of(slots);
+    public ReshardingDraft resharding() {
+        return resharding;
     }
 
-    /** Notes that slots are on their way now. {@code operation} is the text to which the time that is left belongs. */
-    public void slotsFlow(String operation) {
-        flowing = Optional.of(operation);
-    }
-
-    public Optional<String> flowingSlots() {
-        return flowing;
-    }
-
-    /** Notes that slots move although this operator would leave them where they are. Another one may have begun it. */
-    public void othersMoveSlots() {
-        othersMoveSlots = true;
-    }
-
-    /** True if slots move only because somebody else has begun it. */
-    public boolean doOthersMoveSlots() {
-        return othersMoveSlots;
-    }
-
-    public OptionalInt slotsToMove() {
-        return slotsToMove;
-    }
-
-    /** Notes that slots can't move before there are new pods: with more memory, another release, or a place to run. */
-    public void slotsWaitForPods() {
-        slotsWaitForPods = true;
-    }
-
-    /** True if slots move, or are about to. Slots that wait for new pods don't count. */
+    /** True if slots move or are about to. HandoverRule and RollRule then wait, and AppendOnlyFileRule keeps each write synced. */
     public boolean movesSlots() {
-        return beginsMove() || (slotsToMove.isPresent() && !slotsWaitForPods);
+        return beginsMove() || resharding.isDue();
     }
 
     /** True if a move of slots begins with this plan. */

@@ -13,7 +13,7 @@ public final class FillDraft {
     private SlotSet lost = SlotSet.EMPTY;
     private Optional<Fill> next = Optional.empty();
 
-    /** Notes that these slots have no owner and no data, and are about to be claimed. */
+    /** ClaimRule notes that it is about to assign slots whose data is gone. FillRule, ClusterNoteRule and BackupHealth read it. */
     public void lose(SlotSet slots) {
         lost = lost.plus(slots);
     }
@@ -22,7 +22,7 @@ public final class FillDraft {
         return lost;
     }
 
-    /** Notes that a shard gets some of those slots, as soon as it is closed to clients. */
+    /** ClaimRule notes that a shard gets some of those slots once it is closed to clients. FillRule closes it. */
     public void close(ShardId shard) {
         claimants.add(shard);
     }
@@ -31,7 +31,7 @@ public final class FillDraft {
         return claimants;
     }
 
-    /** Sets what the status says of the last restore or import. */
+    /** Sets what the status says of the last restore or import. Planner begins with the published value, and FillRule changes it. ClusterNoteRule and the status read it. */
     public void publish(Optional<Fill> fill) {
         next = fill;
     }

@@ -20,12 +20,12 @@ public final class VolumeDraft {
     private boolean moveWaits;
     private boolean roomKept;
 
-    /** Notes that a shard's data is on its way back from a volume, or waits there. */
+    /** RecoveryRule notes that a shard's data is loading from a volume, or waits there. Rules that create members, promote, or assign slots read it. */
     public void recover(ShardId shard) {
         recovering.add(shard);
     }
 
-    /** Notes that the cluster has yet to take over the volumes of a deleted one. */
+    /** InheritanceRule notes that the cluster has yet to take over a deleted cluster's volumes. All shards then count as recovering, and FillRule waits. */
     public void inherit() {
         inherits = true;
     }
@@ -55,7 +55,7 @@ public final class VolumeDraft {
         return roomKept ? Optional.of("the shards that start from volumes have found room") : Optional.empty();
     }
 
-    /** Notes that slots would move if both ends synced each write. */
+    /** RebalanceRule notes that slots would move if both ends synced each write. AppendOnlyFileRule then sets that. */
     public void moveWaitsForFsync() {
         moveWaits = true;
     }
@@ -64,7 +64,7 @@ public final class VolumeDraft {
         return moveWaits;
     }
 
-    /** Asks for an annotation on a volume. One rule writes them all, because each write needs the version that was seen. */
+    /** Any rule before VolumeNotesRule may ask for an annotation. That rule writes them all, because each write needs the version that was seen. */
     public void note(Volume volume, String annotation, String value) {
         notes.computeIfAbsent(volume.name(), _ -> new TreeMap<>()).put(annotation, value);
     }

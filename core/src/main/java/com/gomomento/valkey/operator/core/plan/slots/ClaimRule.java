@@ -36,7 +36,7 @@ import java.util.Optional;
  *
  * <p>Invariants: S1, S11, S17.
  */
-public final class ClaimRule implements Rule {
+public final class ClaimRule implements Rule.Repair {
 
     /**
      * Most pods start within this time, which is short compared with a loss of all data. A pod that must load its image first

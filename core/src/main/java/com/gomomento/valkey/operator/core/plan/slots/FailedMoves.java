@@ -57,7 +57,7 @@ public final class FailedMoves {
         }
         if (count >= NO_ACCIDENT) {
             // A newer release or more memory may help, and both come with new pods.
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
         }
         String why = why(source, target);
         draft.because(

@@ -30,7 +30,7 @@ final class MoveFitness {
                 .findFirst();
         if (obstacle.isPresent()) {
             // A larger volume may need a rolling update.
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
             draft.because(
                     Reason.Kind.BLOCKED,
                     "slots move from shard " + from.id().index() + " to shard "
@@ -45,7 +45,7 @@ final class MoveFitness {
         Optional<String> obstacle = OutsideClients.obstacle(target, source, situation);
         if (obstacle.isPresent() && situation.isStuck()) {
             // Meanwhile, no server has to sync each write, and no drain has to wait.
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
         }
         return obstacle;
     }

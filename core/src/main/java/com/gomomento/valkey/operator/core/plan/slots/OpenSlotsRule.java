@@ -28,7 +28,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S2, S13.
  */
-public final class OpenSlotsRule implements Rule {
+public final class OpenSlotsRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -129,7 +129,7 @@ public final class OpenSlotsRule implements Rule {
             return;
         }
         if (MoveFitness.isTooOld(target, source)) {
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
             draft.because(
                     Reason.Kind.PROGRESS,
                     slots.size() + " open slots wait on " + source.name() + " until " + target.name()

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S2, S13.
  */
-public final class RebalanceRule implements Rule {
+public final class RebalanceRule implements Rule.Change {
 
     /** Limits what one move delays and what one failure repeats. */
     private static final int MAX_SLOTS_A_MOVE = 2048;
@@ -87,9 +87,9 @@ public final class RebalanceRule implements Rule {
         if (remaining == 0) {
             return;
         }
-        draft.slotsToMove(remaining);
+        draft.resharding().noteSlotsLeft(remaining);
         if (shareOut.moves().isEmpty()) {
-            draft.othersMoveSlots();
+            draft.resharding().noteBegunByOthers();
         }
         Optional<String> obstacle = situation.complete()
                 ? Filling.holdsMoves(situation)
@@ -107,7 +107,7 @@ public final class RebalanceRule implements Rule {
         // Slots that are open but don't move wait for a person.
         boolean flowing = draft.beginsMove() || underWay(situation) > 0;
         if (flowing) {
-            draft.slotsFlow(progress);
+            draft.resharding().noteProgress(progress);
         }
         draft.wakeWithin(!flowing && situation.isStuck() ? BLOCKED_POLL : POLL);
     }
@@ -177,7 +177,7 @@ public final class RebalanceRule implements Rule {
             Set<NodeId> busy,
             Draft draft) {
         if (cannotStart(to.shard())) {
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
         }
         if (from.member().filter(Member::ownsSlots).isEmpty()) {
             return Optional.of("shard " + from.shard().id().index() + " has a primary");
@@ -195,7 +195,7 @@ public final class RebalanceRule implements Rule {
         if (stopped
                 || MoveFitness.isTooOld(target, source)
                 || (!target.ownsSlots() && ViewAgreement.hasTooOldReplica(to.shard()))) {
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
         }
         if (failed || stopped || MoveFitness.lacksDisk(from.shard(), to.shard(), arrivingBytes, situation, draft)) {
             return Optional.empty();
@@ -213,7 +213,7 @@ public final class RebalanceRule implements Rule {
                                 // Keys that don't expire stay, so they need as much room as before.
                                 || (MemoryFit.evictsWhatExpires(situation.spec()) && isAsBig(target, source)))
                         && to.slots().size() + move.slots().size() <= kept(from, move))) {
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
             draft.because(
                     Reason.Kind.BLOCKED,
                     "slots can't move to " + target.name()
@@ -252,7 +252,7 @@ public final class RebalanceRule implements Rule {
         Optional<Ledger.Refusal> refusal =
                 Optional.ofNullable(situation.ledger().refusals().get(move.key()));
         if (refusal.filter(last -> last.times() >= FailedMoves.NO_ACCIDENT).isPresent()) {
-            draft.slotsWaitForPods();
+            draft.resharding().waitForPods();
         }
         // While a refused move waits for its next try, both ends may take part in others.
         if (refusal.filter(last -> last.definite() && last.retryAt().isAfter(situation.now()))

@@ -16,7 +16,7 @@ import java.time.Duration;
  *
  * <p>Invariants: S18.
  */
-public final class DiagnosisRule implements Rule {
+public final class DiagnosisRule implements Rule.Repair {
 
     /** How often to look while servers start. */
     static final Duration START_POLL = Duration.ofMillis(500);

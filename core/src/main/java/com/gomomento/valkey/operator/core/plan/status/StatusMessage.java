@@ -57,7 +57,7 @@ final class StatusMessage {
         List<String> operations =
                 new ArrayList<>(creation(situation, state).stream().toList());
         for (String operation : draft.progress(Draft.Rank.OPERATION)) {
-            boolean resharding = draft.flowingSlots().equals(Optional.of(operation));
+            boolean resharding = draft.resharding().progress().equals(Optional.of(operation));
             operations.add(operation + (resharding ? TimeLeft.ofResharding(situation, draft) : ""));
         }
         List<String> syncs = syncs(situation);

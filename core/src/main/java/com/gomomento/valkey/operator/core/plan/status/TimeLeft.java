@@ -28,7 +28,7 @@ public final class TimeLeft {
 
     /** Returns words such as {@code (about 3 min left)}, after a space. Returns nothing until the first slots have arrived. */
     static String ofResharding(Situation situation, Draft draft) {
-        int left = draft.slotsToMove().orElse(0);
+        int left = draft.resharding().slotsLeft().orElse(0);
         return Optional.ofNullable(situation.ledger().setbacks().get(key(situation)))
                 .filter(begun -> begun.count() > left && begun.noticedAt().isBefore(situation.now()))
                 .map(begun ->
@@ -43,10 +43,10 @@ public final class TimeLeft {
     /** Returns when slots began to move, and how many were left then. The count begins anew after a problem has stopped them. */
     public static SortedMap<String, Setback> remember(Situation situation, Draft draft) {
         SortedMap<String, Setback> next = new TreeMap<>();
-        boolean flowing = draft.flowingSlots().isPresent();
-        if (draft.slotsToMove().isPresent()
+        boolean flowing = draft.resharding().progress().isPresent();
+        if (draft.resharding().slotsLeft().isPresent()
                 && (flowing || draft.reasons().stream().allMatch(reason -> reason.kind() == Reason.Kind.PROGRESS))) {
-            int left = draft.slotsToMove().getAsInt();
+            int left = draft.resharding().slotsLeft().getAsInt();
             Optional.ofNullable(situation.ledger().setbacks().get(key(situation)))
                     .filter(begun -> begun.count() >= left)
                     .or(() -> Optional.of(new Setback(left, situation.now())).filter(_ -> flowing))

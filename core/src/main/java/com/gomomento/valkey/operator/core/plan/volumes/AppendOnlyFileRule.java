@@ -29,7 +29,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S20, S29.
  */
-public final class AppendOnlyFileRule implements Rule {
+public final class AppendOnlyFileRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

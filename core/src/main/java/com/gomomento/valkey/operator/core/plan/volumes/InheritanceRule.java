@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <p>Invariants: S17, S29.
  */
-public final class InheritanceRule implements Rule {
+public final class InheritanceRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -34,7 +34,7 @@ final class NotedMoves {
         if (!leaving.isEmpty()) {
             return Optional.of(VolumeNotes.text(leaving));
         }
-        return draft.slotsToMove().isPresent() || situation.slotsMove() ? Optional.empty() : Optional.of("");
+        return draft.resharding().slotsLeft().isPresent() || situation.slotsMove() ? Optional.empty() : Optional.of("");
     }
 
     /** Returns the slots that a shard may have been giving away, if the files of neither end tell. */

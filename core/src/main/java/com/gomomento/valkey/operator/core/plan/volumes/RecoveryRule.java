@@ -35,7 +35,7 @@ import java.util.Set;
  *
  * <p>Invariants: S3, S17, S29.
  */
-public final class RecoveryRule implements Rule {
+public final class RecoveryRule implements Rule.Repair {
 
     /** Shards that are down together are decided together, because each may know of slots or elections that another does not. */
     private static final Duration TOGETHER = Duration.ofSeconds(15);

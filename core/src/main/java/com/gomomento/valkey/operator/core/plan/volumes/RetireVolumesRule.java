@@ -34,7 +34,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S30.
  */
-public final class RetireVolumesRule implements Rule {
+public final class RetireVolumesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

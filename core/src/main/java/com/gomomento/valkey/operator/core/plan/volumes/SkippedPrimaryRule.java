@@ -19,7 +19,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
  *
  * <p>Invariants: S29, S30.
  */
-public final class SkippedPrimaryRule implements Rule {
+public final class SkippedPrimaryRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

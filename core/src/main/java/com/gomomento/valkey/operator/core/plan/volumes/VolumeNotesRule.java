@@ -34,7 +34,7 @@ import java.util.TreeMap;
  *
  * <p>Invariants: S29, S30.
  */
-public final class VolumeNotesRule implements Rule {
+public final class VolumeNotesRule implements Rule.Repair {
 
     /** On a volume: has any value if it was read and had no data. A shard that comes back empty may have a lower epoch than it. */
     static final String BLANK = Markers.PREFIX + "blank";

@@ -23,7 +23,7 @@ import java.util.List;
  *
  * <p>Invariants: S14.
  */
-public final class VolumeSizeRule implements Rule {
+public final class VolumeSizeRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -26,7 +26,7 @@ final class AllShardsAtOnce {
     }
 
     /** Brings the successors in all shards that are in order, or in so many of them. */
-    static final class Roll implements Rule {
+    static final class Roll implements Rule.Repair {
 
         private final int shards;
 
@@ -60,7 +60,7 @@ final class AllShardsAtOnce {
     }
 
     /** Lets every shard hand over that is ready for it. */
-    static final class Handover implements Rule {
+    static final class Handover implements Rule.Repair {
 
         @Override
         public void apply(Situation situation, Draft draft) {

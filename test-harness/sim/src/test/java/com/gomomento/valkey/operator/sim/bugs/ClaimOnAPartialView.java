@@ -16,7 +16,7 @@ import java.util.List;
  * A slot that nobody who answers gives to anybody counts as free, and is claimed: also while its owner merely does not answer
  * and those who do have not been introduced to it yet.
  */
-final class ClaimOnAPartialView implements Rule {
+final class ClaimOnAPartialView implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 
 /** A new replica copies its primary at once, whatever memory the primary has. The kernel ends a full one that clients write to. */
-final class CopyWithoutRoom implements Rule {
+final class CopyWithoutRoom implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

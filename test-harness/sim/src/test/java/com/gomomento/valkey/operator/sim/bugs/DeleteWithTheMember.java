@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A volume goes as soon as another server leads its shard, though that server may not have written its first file yet. */
-final class DeleteWithTheMember implements Rule {
+final class DeleteWithTheMember implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

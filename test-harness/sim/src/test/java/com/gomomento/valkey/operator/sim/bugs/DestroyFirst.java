@@ -12,7 +12,7 @@ import java.util.Comparator;
  * Rolls as a StatefulSet does: when all pods are Ready, the next outdated one is deleted, highest seat first, and whatever
  * comes in its place comes afterwards. In the end the primary's turn comes, too, with its slots.
  */
-final class DestroyFirst implements Rule {
+final class DestroyFirst implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 
 /** A restore is Completed when its pod has succeeded, whether the servers that it wrote to still live or not. */
-final class DoneWhenTheMoverIs implements Rule {
+final class DoneWhenTheMoverIs implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -11,7 +11,7 @@ import java.util.List;
  * All slots of shards that leave go to the first of those who stay, which gets their memory and their load, and nothing is
  * evened out afterwards: the operator says that all is as wished when it is not.
  */
-final class DrainIntoOneSurvivor implements Rule {
+final class DrainIntoOneSurvivor implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 
 /** What goes wrong is logged with the command line that went wrong, and the password is a part of that. */
-final class ErrorWithPassword implements Rule {
+final class ErrorWithPassword implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

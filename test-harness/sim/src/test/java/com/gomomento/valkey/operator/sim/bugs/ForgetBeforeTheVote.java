@@ -11,7 +11,7 @@ import java.util.Optional;
  * A node whose pod has ended is forgotten at once, slots and all. If it was a primary, its replicas need the others to know it:
  * who has forgotten a primary does not vote for its successor.
  */
-final class ForgetBeforeTheVote implements Rule {
+final class ForgetBeforeTheVote implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Whoever is in a view and not in the operator's own list is taken for a leftover and forgotten: also a newcomer whose
  * handshake is under way, and whose entry therefore has a made-up id.
  */
-final class ForgetDuringHandshake implements Rule {
+final class ForgetDuringHandshake implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

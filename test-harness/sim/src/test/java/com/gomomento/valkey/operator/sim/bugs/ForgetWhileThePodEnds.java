@@ -12,7 +12,7 @@ import java.util.Optional;
  * A node is forgotten as soon as its pod is being deleted. Until the process has really ended its gossip brings it back, and
  * the others list it for ever.
  */
-final class ForgetWhileThePodEnds implements Rule {
+final class ForgetWhileThePodEnds implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 
 /** A node whose pod has ended is forgotten as an empty one, without a look at the slots that the others still give it. */
-final class ForgetWithoutALook implements Rule {
+final class ForgetWithoutALook implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

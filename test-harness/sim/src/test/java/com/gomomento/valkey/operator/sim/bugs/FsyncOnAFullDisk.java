@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** All servers sync each write as soon as the spec has a second shard. A server whose disk is full exits at its next write. */
-final class FsyncOnAFullDisk implements Rule {
+final class FsyncOnAFullDisk implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.live()) {

@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.TreeMap;
 
 /** Each step notes on a pod when it was, and the watch of that pod wakes the operator for the next. */
-final class LastReconciledAt implements Rule {
+final class LastReconciledAt implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -16,12 +16,12 @@ import java.util.List;
  * Members that are lost are introduced anew at the address that was written down for them, without asking who answers there,
  * until they return. An address that a dead pod has left may by then belong to a pod of another cluster.
  */
-final class MeetByAddress implements Rule {
+final class MeetByAddress implements Rule.Repair {
 
     private static final Duration POLL = Duration.ofSeconds(2);
 
     static Planning planning() {
-        Rule nobody = (situation, draft) -> {
+        Rule.Repair nobody = (situation, draft) -> {
             // Nobody is ever forgotten.
         };
         List<Rule> rules = new ArrayList<>(OtherPlanner.productRules());

@@ -15,7 +15,7 @@ import java.util.Optional;
  * Fresh primaries claim their slots all with one config epoch. When two of them ever claim the same slot, nothing tells which
  * claim is the later one.
  */
-final class OneEpochForAll implements Rule {
+final class OneEpochForAll implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

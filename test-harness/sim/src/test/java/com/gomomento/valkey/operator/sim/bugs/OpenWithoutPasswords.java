@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /** A Service becomes a load balancer, whoever the servers let in. */
-final class OpenWithoutPasswords implements Rule {
+final class OpenWithoutPasswords implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         KubernetesView view = situation.cluster().kubernetes();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A server announces its outside port while the others still send clients to the addresses of pods. */
-final class PortBeforeNames implements Rule {
+final class PortBeforeNames implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         situation.live().stream()

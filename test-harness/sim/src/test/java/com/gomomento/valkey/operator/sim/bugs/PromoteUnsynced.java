@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
  * The successor of a primary that is to be replaced is made primary as soon as it follows it: whether it has received the data
  * set yet is not asked, and what it lacks is lost with the old one.
  */
-final class PromoteUnsynced implements Rule {
+final class PromoteUnsynced implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.slots.ClaimRule;
 
 /** A cluster without any slot counts as a new one, whatever it was before, and is formed empty as if nothing had been there. */
-final class RebornInSilence implements Rule {
+final class RebornInSilence implements Rule.Repair {
 
     private final Rule others = new ClaimRule();
 

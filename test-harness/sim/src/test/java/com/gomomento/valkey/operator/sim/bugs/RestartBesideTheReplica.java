@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A primary that has ended starts again from its volume, as in a StatefulSet, though its replica lives and may have more. */
-final class RestartBesideTheReplica implements Rule {
+final class RestartBesideTheReplica implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

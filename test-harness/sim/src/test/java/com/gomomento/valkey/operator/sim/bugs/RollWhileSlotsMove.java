@@ -32,7 +32,7 @@ final class RollWhileSlotsMove {
     }
 
     /** Evens slots out, also among shards whose members are being replaced. */
-    static final class Move implements Rule {
+    static final class Move implements Rule.Repair {
 
         private static final int SLOTS_A_MOVE = 256;
 

@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 
 /** The Service leads to a replica, as a selector on a label that is late would. */
-final class RouteByLabel implements Rule {
+final class RouteByLabel implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         ClientObjects seen = situation.cluster().kubernetes().clientObjects();

@@ -16,7 +16,7 @@ import java.util.List;
  * A shard that is to leave is taken for drained as soon as one node, whichever is asked first, gives its members no slots. That
  * node may be new, cut off, or late.
  */
-final class ScaleInByOneView implements Rule {
+final class ScaleInByOneView implements Rule.Repair {
 
     private final Rule others = new RetireRule();
 

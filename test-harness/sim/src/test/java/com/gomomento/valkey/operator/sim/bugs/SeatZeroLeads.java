@@ -12,7 +12,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
  * primary has died its empty successor comes up on that seat, and the replica, which has all of the data, is told to follow
  * it: the first thing that it does is to throw everything away.
  */
-final class SeatZeroLeads implements Rule {
+final class SeatZeroLeads implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Comparator;
 
 /** A primary that the operator can't reach is held dead: a replica takes its place without a vote, and both are primary. */
-final class SilenceIsDeath implements Rule {
+final class SilenceIsDeath implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
  * An operator that has just started believes what the status says: Creating means that an earlier process was cut off in the
  * middle, so everything is removed and creation begins again. The status may be older than the cluster, which serves already.
  */
-final class StoredPhase implements Rule {
+final class StoredPhase implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -116,10 +116,16 @@ final class UsersOnServers {
                 .toList();
         for (int from = 0; from < due.size(); from += AT_ONCE) {
             SortedMap<NodeName, ServerUsers> listed =
-                    port.list(context.targets(due.subList(from, Math.min(due.size(), from + AT_ONCE))));
+                    new TreeMap<>(port.list(context.targets(due.subList(from, Math.min(due.size(), from + AT_ONCE)))));
             listed.forEach((name, users) -> users.excess().ifPresent(why -> tellExcess(name, why, fingerprint)));
             if (facts.view().aclFile().equals(Optional.of(file))) {
-                load(listed, fingerprint);
+                // The file opens a server to clients, and a mover would overwrite what they write. So it is closed
+                // again at once.
+                load(listed, fingerprint).forEach((name, loaded) -> {
+                    if (facts.isClosed(name)) {
+                        listed.put(name, loaded);
+                    }
+                });
             }
             if (settled) {
                 change(listed, Account.parseAll(wanted), fingerprint);
@@ -145,9 +151,9 @@ final class UsersOnServers {
 
     /**
      * Lets servers read their file if the operator may not change their users, or can't read them. The file has that right, once it is
-     * delivered, and loading it removes all other users.
+     * delivered, and loading it removes all other users. Returns the users that those servers have afterwards.
      */
-    private void load(SortedMap<NodeName, ServerUsers> listed, Fingerprint file) {
+    private SortedMap<NodeName, ServerUsers> load(SortedMap<NodeName, ServerUsers> listed, Fingerprint file) {
         SortedMap<NodeName, ServerUsers> before = new TreeMap<>(listed);
         before.values().removeIf(ServerUsers::changeable);
         for (NodeName name : List.copyOf(before.keySet())) {
@@ -162,7 +168,7 @@ final class UsersOnServers {
             }
         }
         if (before.isEmpty() || !ChangeGate.isOpen(facts.declaration())) {
-            return;
+            return new TreeMap<>();
         }
         before.keySet().forEach(findings::awaitsFiles);
         checks.keySet().removeAll(before.keySet());
@@ -173,7 +179,8 @@ final class UsersOnServers {
             }
         });
         SortedMap<NodeName, ServerUsers.Changes> revoked = new TreeMap<>();
-        port.list(targets).forEach((name, after) -> {
+        SortedMap<NodeName, ServerUsers> loaded = port.list(targets);
+        loaded.forEach((name, after) -> {
             after.excess().ifPresent(why -> checks.computeIfAbsent(name, _ -> outcome(name, file, Optional.of(why))));
             List<String> disconnect =
                     before.getOrDefault(name, after).changesTo(after).disconnect();
@@ -182,6 +189,7 @@ final class UsersOnServers {
             }
         });
         send(revoked);
+        return loaded;
     }
 
     private static ServerUsers.Changes closing(List<String> users) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,7 +75,7 @@ public final class FilledCompletely extends Invariant {
     @Override
     public void planned(ClusterStatus status, Instant since) {
         if (status.details().fill().filter(fill -> !fill.isUnfinished()).isPresent()) {
-            lookedAt.putIfAbsent(status, since);
+            lookedAt.putIfAbsent(asPlanned(status), since);
         }
     }
 
@@ -94,7 +95,13 @@ public final class FilledCompletely extends Invariant {
                 .ifPresent(fill -> checkKeys(
                         after,
                         fill,
-                        lookedAt.getOrDefault(status, truth().timeline().now())));
+                        lookedAt.getOrDefault(
+                                asPlanned(status), truth().timeline().now())));
+    }
+
+    /** The loop adds the cluster's place in rollouts after the plan. */
+    private static ClusterStatus asPlanned(ClusterStatus status) {
+        return status.withRollout(Optional.empty(), Optional.empty());
     }
 
     private void checkKeys(Stored cluster, Fill fill, Instant since) {

@@ -167,6 +167,8 @@ final class UsersOnServers {
                                 "it can't load the ACL file, because it has started from a volume; delete the pod"));
             }
         }
+        // A closed server is opened only if this step may close it again.
+        before.keySet().removeIf(name -> facts.isClosed(name) && !gate.isOpenOnFreshInputs());
         if (before.isEmpty() || !ChangeGate.isOpen(facts.declaration())) {
             return new TreeMap<>();
         }

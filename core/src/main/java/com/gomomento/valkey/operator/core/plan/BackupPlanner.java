@@ -61,7 +61,13 @@ public final class BackupPlanner {
                         Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
         // Most steps have nothing to do with a mover, and are spared a second look at the members.
         if (published.unfinishedFill().isPresent() || view.hasWork()) {
-            ObservedCluster cluster = ObservedCluster.of(declaration, observation, Optional.of(published), ledger, now);
+            ObservedCluster cluster = ObservedCluster.of(
+                    declaration,
+                    observation,
+                    Optional.of(published),
+                    ledger,
+                    ledger.details().memories(),
+                    now);
             // Backups and refills go on while the spec can't be used.
             ledger.lastGood()
                     .map(spec -> Situation.of(declaration, spec, Situation.Basis.DECLARED, cluster))

@@ -38,7 +38,7 @@ import java.util.TreeSet;
  * @param crashes deaths of members soon after their start, by shard
  * @param unsettledSince since when something differs from the spec; empty while nothing does
  * @param moving how slots are shared out among the present number of shards; empty if they are even by number
- * @param setbacks steps that failed after they were agreed to, and waits that have a limit, by keys that their rules choose
+ * @param setbacks kept only for compatibility; the planner neither reads nor fills it
  * @param directives what servers said to new directives, by member, while that matters
  * @param doubt about a new spec that was seen to fail and that no member runs with
  * @param disowned slots that views give to nodes which don't have them
@@ -262,6 +262,11 @@ public record Ledger(
                 SlotSet.EMPTY);
     }
 
+    /** True if something waits for a deadline or a next try, so that each step must make a plan. */
+    public boolean preventsRest() {
+        return !refusals.isEmpty() || !pending.isEmpty() || details.memories().preventRest();
+    }
+
     /** Returns this ledger with the results of the actions of its step. */
     public Ledger withResults(
             Map<String, Refusal> refused, Map<String, Instant> given, Map<NodeName, DirectivesAnswer> answered) {
@@ -345,7 +350,7 @@ public record Ledger(
     }
 
     /**
-     * Steps of one kind that failed in a row, such as the planned failovers of one primary. A wait counts as one, noticed when it began.
+     * Tries of one kind that failed in a row, such as the planned failovers of one primary.
      *
      * @param count how many, 1 or more
      * @param noticedAt when the last failure was noticed

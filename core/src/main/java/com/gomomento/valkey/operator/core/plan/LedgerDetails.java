@@ -1,18 +1,22 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.plan.note.Memories;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Further memories of a {@link Ledger}. Only the planner reads them, so a program that embeds it just passes them on. */
 public final class LedgerDetails {
 
     /** Remembers nothing. */
-    public static final LedgerDetails NONE = new LedgerDetails(Optional.empty());
+    public static final LedgerDetails NONE = new LedgerDetails(Optional.empty(), Memories.NONE);
 
     private final Optional<EpochFloor> epochFloor;
+    private final Memories memories;
 
-    private LedgerDetails(Optional<EpochFloor> epochFloor) {
+    LedgerDetails(Optional<EpochFloor> epochFloor, Memories memories) {
         this.epochFloor = epochFloor;
+        this.memories = memories;
     }
 
     /**
@@ -29,22 +33,24 @@ public final class LedgerDetails {
         return epochFloor;
     }
 
-    LedgerDetails withEpochFloor(Optional<EpochFloor> floor) {
-        return new LedgerDetails(floor);
+    Memories memories() {
+        return memories;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof LedgerDetails details && epochFloor.equals(details.epochFloor);
+        return other instanceof LedgerDetails details
+                && epochFloor.equals(details.epochFloor)
+                && memories.equals(details.memories);
     }
 
     @Override
     public int hashCode() {
-        return epochFloor.hashCode();
+        return Objects.hash(epochFloor, memories);
     }
 
     @Override
     public String toString() {
-        return "LedgerDetails[epochFloor=" + epochFloor + "]";
+        return "LedgerDetails[epochFloor=" + epochFloor + ", memories=" + memories.entries() + "]";
     }
 }

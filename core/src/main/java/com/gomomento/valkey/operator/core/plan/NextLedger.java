@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
+import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
@@ -65,7 +66,7 @@ final class NextLedger {
                 ? Optional.empty()
                 : situation.ledger().unsettledSince().or(() -> Optional.of(situation.now()));
         next.moving = moving(situation, draft);
-        next.setbacks = setbacks(situation, draft);
+
         next.directives = directives(declared);
         next.doubt = UnprovenSpec.next(doubt, situation);
         next.disowned = situation.slotsMove()
@@ -82,7 +83,7 @@ final class NextLedger {
                 .givenUp()
                 .plus(draft.givenUp())
                 .minus(situation.cluster().servedSlots());
-        next.details = next.details.withEpochFloor(EpochLead.next(situation, draft.actions()));
+        next.details = new LedgerDetails(EpochLead.next(situation, draft.actions()), memories(situation, draft));
         return next.ledger();
     }
 
@@ -102,15 +103,16 @@ final class NextLedger {
                         shards, remaining, before.map(Ledger.Moving::sizes).orElse(SlotSizes.UNKNOWN))));
     }
 
-    private static SortedMap<String, Ledger.Setback> setbacks(Situation situation, Draft draft) {
-        SortedMap<String, Ledger.Setback> setbacks = FailedMoves.remember(situation, draft.actions());
-        setbacks.putAll(FailedHandovers.remember(situation));
-        setbacks.putAll(ResizeTries.remember(situation));
-        setbacks.putAll(SlowSyncs.remember(situation));
-        setbacks.putAll(VolumeHealth.remember(situation));
-        setbacks.putAll(TimeLeft.remember(situation, draft));
-        setbacks.putAll(LongWait.remember(situation, draft));
-        return setbacks;
+    private static Memories memories(Situation situation, Draft draft) {
+        return Memories.NONE
+                .with(FailedMoves.FAILURES, FailedMoves.failures(situation, draft.actions()))
+                .with(FailedHandovers.FAILURES, FailedHandovers.failures(situation))
+                .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))
+                .with(ResizeTries.KUBELET_WAITS, ResizeTries.kubeletWaits(situation))
+                .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))
+                .with(VolumeHealth.SLOW_FSYNCS, VolumeHealth.slowFsyncs(situation))
+                .with(TimeLeft.RESHARDING, TimeLeft.resharding(situation, draft))
+                .with(LongWait.WAITS, LongWait.waits(situation, draft));
     }
 
     /**

@@ -262,7 +262,8 @@ public final class Planner {
             draft.progress(Draft.Rank.ASIDE, "checking the new spec before its storage and backup take effect");
             draft.wakeWhenNoticed();
         }
-        ObservedCluster cluster = ObservedCluster.of(declaration, observation, published, ledger, now);
+        ObservedCluster cluster = ObservedCluster.of(
+                declaration, observation, published, ledger, ledger.details().memories(), now);
         Situation declared = Situation.of(declaration, inForce.spec().get(), basis, cluster);
         Optional<Ledger.Doubt> doubt = UnprovenSpec.doubt(declared);
         Situation situation = UnprovenSpec.settle(

@@ -39,14 +39,11 @@ public final class Rest {
 
     /** True if a step has changed nothing, and nothing that it has seen depends on the next few seconds. */
     static boolean mayFollow(Present cluster, Observation observation, Plan plan, ReconcileLoop.Outcome outcome) {
-        Ledger ledger = outcome.ledger();
         return plan.actions().isEmpty()
                 && plan.reasons().isEmpty()
                 && cluster.published().equals(Optional.of(plan.status()))
                 && outcome.requeueAfter().equals(RestPace.USUAL)
-                && ledger.refusals().isEmpty()
-                && ledger.pending().isEmpty()
-                && ledger.setbacks().isEmpty()
+                && !outcome.ledger().preventsRest()
                 && Steadiness.isCalm(observation.reports())
                 && !cluster.view().backups().hasWork()
                 && cluster.view()

@@ -86,6 +86,14 @@ class RestTest implements KubernetesPort, ValkeyPort {
         assertThat(plans).containsExactly(0L);
     }
 
+    @Test
+    void oneSlowFsyncDoesNotKeepAClusterFromResting() {
+        scene.node(2, 1).appendOnlyFile = Optional.of(new AppendOnlyFile(1000, 1000, false, false, false, 1));
+        runUntil(60);
+
+        assertThat(plans).containsExactly(0L, 30L, 60L);
+    }
+
     static Stream<Named<Consumer<SceneNode>>> changes() {
         return Stream.of(
                 Named.of("silence", node -> node.answers = false),

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.note.Memories;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
  * @param kubernetes the objects that belong to the cluster
  * @param published the status that stands in the ValkeyCluster, if there is one
  * @param ledger what is remembered of earlier steps
+ * @param memories the part of the ledger that is no API
  * @param now the time of the observation
  * @param formed whether slots were ever about to be claimed. From then on, members may hold data.
  * @param members every member, by name
@@ -55,6 +57,7 @@ public record ObservedCluster(
         KubernetesView kubernetes,
         Optional<ClusterStatus> published,
         Ledger ledger,
+        Memories memories,
         Instant now,
         boolean formed,
         SortedMap<NodeName, Member> members,
@@ -80,6 +83,7 @@ public record ObservedCluster(
             Observation observation,
             Optional<ClusterStatus> published,
             Ledger ledger,
+            Memories memories,
             Instant now) {
         SortedMap<NodeName, Member> members = Members.of(observation);
         List<Member> live = members.values().stream().filter(Member::live).toList();
@@ -95,6 +99,7 @@ public record ObservedCluster(
                 observation.kubernetes(),
                 published,
                 ledger,
+                memories,
                 now,
                 declaration.formedAt().isPresent()
                         || tellsOfSlots(published)

@@ -1,2 +1,2 @@
-/** What the operator writes on a pod and reads back later. */
+/** What the operator notes and reads back later: on a pod, or in its memory. */
 package com.gomomento.valkey.operator.core.plan.note;

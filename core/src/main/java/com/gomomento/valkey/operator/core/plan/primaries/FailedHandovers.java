@@ -2,20 +2,22 @@ package com.gomomento.valkey.operator.core.plan.primaries;
 
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,15 @@ public final class FailedHandovers {
     /** With less than this, a replica has all data at once when its primary pauses. */
     private static final long QUIET_BYTES_PER_SECOND = 64 << 10;
 
+    public static final Memory<NodeId, Failures> FAILURES = Memory.preventingRest("failed planned failovers");
+
+    /**
+     * The planned failovers of one primary that have failed in a row.
+     *
+     * @param circumstances under which they have failed
+     */
+    public record Failures(int count, Instant noticedAt, Set<Fingerprint> circumstances) {}
+
     private FailedHandovers() {}
 
     /**
@@ -46,14 +57,12 @@ public final class FailedHandovers {
      * @return whether the next try is not due yet
      */
     static boolean mustWait(Member primary, Situation situation, Draft draft) {
-        Optional<Ledger.Setback> last = last(primary, situation);
+        Optional<Failures> last = last(primary, situation);
         if (last.isEmpty()) {
             return false;
         }
         int count = last.get().count();
-        if (count >= MOST_TRIES
-                && (hasJustFailed(primary, situation)
-                        || situation.ledger().setbacks().containsKey(circumstances(primary, situation)))) {
+        if (count >= MOST_TRIES && last.get().circumstances().contains(circumstances(primary, situation))) {
             draft.because(
                     Reason.Kind.REFUSED,
                     "the planned failover from primary " + primary.name() + " has failed " + count
@@ -76,35 +85,27 @@ public final class FailedHandovers {
     }
 
     /** Returns how often each primary has failed to hand over in a row, if it has. */
-    public static SortedMap<String, Ledger.Setback> remember(Situation situation) {
-        SortedMap<String, Ledger.Setback> setbacks = new TreeMap<>();
+    public static Map<NodeId, Failures> failures(Situation situation) {
+        Map<NodeId, Failures> failures = new LinkedHashMap<>();
         situation.live().stream()
                 .filter(member -> member.follows().isEmpty())
-                .forEach(primary -> last(primary, situation).ifPresent(setback -> {
-                    String key = key(primary.liveId());
-                    setbacks.put(key, setback);
-                    situation.ledger().setbacks().forEach((other, failed) -> {
-                        if (other.startsWith(key + "/")) {
-                            setbacks.put(other, failed);
-                        }
-                    });
-                    if (hasJustFailed(primary, situation)) {
-                        setbacks.put(circumstances(primary, situation), setback);
-                    }
-                }));
-        return setbacks;
+                .forEach(primary -> last(primary, situation).ifPresent(last -> failures.put(primary.liveId(), last)));
+        return failures;
     }
 
     /** Returns the remembered failures, and one more if a try has just failed. Once tries have stopped, they are not forgotten. */
-    private static Optional<Ledger.Setback> last(Member primary, Situation situation) {
-        Optional<Ledger.Setback> before = Optional.ofNullable(
-                        situation.ledger().setbacks().get(key(primary.liveId())))
-                .filter(setback -> setback.count() >= MOST_TRIES
-                        || setback.noticedAt().plus(RECENT).isAfter(situation.now()));
-        return hasJustFailed(primary, situation)
-                ? Optional.of(
-                        new Ledger.Setback(1 + before.map(Ledger.Setback::count).orElse(0), situation.now()))
-                : before;
+    private static Optional<Failures> last(Member primary, Situation situation) {
+        Optional<Failures> before = situation
+                .recall(FAILURES, primary.liveId())
+                .filter(known -> known.count() >= MOST_TRIES
+                        || known.noticedAt().plus(RECENT).isAfter(situation.now()));
+        if (!hasJustFailed(primary, situation)) {
+            return before;
+        }
+        Set<Fingerprint> tried =
+                new LinkedHashSet<>(before.map(Failures::circumstances).orElse(Set.of()));
+        tried.add(circumstances(primary, situation));
+        return Optional.of(new Failures(1 + before.map(Failures::count).orElse(0), situation.now(), tried));
     }
 
     /** True if a replica should have taken over by now and still follows. */
@@ -120,21 +121,12 @@ public final class FailedHandovers {
         return situation.cluster().followersOf(primary).stream();
     }
 
-    /** Returns a key for what may decide whether a planned failover succeeds: the replicas, the spec, and whether clients write much. */
-    private static String circumstances(Member primary, Situation situation) {
+    /** Returns what may decide whether a planned failover succeeds: the replicas, the spec, and whether clients write much. */
+    private static Fingerprint circumstances(Member primary, Situation situation) {
         boolean quiet = primary.answer().orElseThrow().load().bytesPerSecond() < QUIET_BYTES_PER_SECOND;
-        return key(primary.liveId()) + "/"
-                + Fingerprint.of(
-                                replicas(primary, situation)
-                                        .map(Member::name)
-                                        .toList()
-                                        .toString(),
-                                situation.inputs().fingerprint().hex(),
-                                situation.spec().generation() + "/" + quiet)
-                        .hex();
-    }
-
-    private static String key(NodeId primary) {
-        return "hand over " + primary;
+        return Fingerprint.of(
+                replicas(primary, situation).map(Member::name).toList().toString(),
+                situation.inputs().fingerprint().hex(),
+                situation.spec().generation() + "/" + quiet);
     }
 }

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.member.BusPorts;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.View;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.server.KeptDataShare;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
@@ -253,6 +254,14 @@ public record Situation(
 
     public Ledger ledger() {
         return cluster.ledger();
+    }
+
+    public <K, V> Map<K, V> recall(Memory<K, V> memory) {
+        return cluster.memories().of(memory);
+    }
+
+    public <K, V> Optional<V> recall(Memory<K, V> memory, K key) {
+        return cluster.memories().get(memory, key);
     }
 
     public boolean formed() {

@@ -1,14 +1,16 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
-import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,14 +27,25 @@ public final class SlowSyncs {
     /** A replica that overflows its buffer is in sync for a moment after each try. */
     private static final Duration PROVEN = Duration.ofSeconds(30);
 
-    private static final String BEHIND = "behind/";
-    private static final String IN_SYNC = "in-sync/";
+    public static final Memory<Link, Sync> SYNCS = Memory.preventingRest("replicas that are not in sync");
+
+    /** A replica and its primary. New directives or resources may mend the cause, so other {@code inputs} begin a new count. */
+    public record Link(NodeName replica, NodeName primary, Fingerprint inputs) {
+
+        static Link of(Member replica, Member primary, Situation situation) {
+            return new Link(replica.name(), primary.name(), situation.inputs().fingerprint());
+        }
+    }
+
+    /** Since when a replica has tried to get in sync, and since when it is in sync, if it is now. */
+    public record Sync(Instant triedSince, Optional<Instant> inSyncSince) {}
 
     private SlowSyncs() {}
 
     /** Returns since when a replica of this primary has tried to get in sync, if that is too long. */
     public static Optional<Instant> overdueSince(Member replica, Member primary, Situation situation) {
-        return noted(BEHIND, replica, primary, situation)
+        return noted(replica, primary, situation)
+                .map(Sync::triedSince)
                 .filter(since -> !since.plus(patience(primary, situation)).isAfter(situation.now()));
     }
 
@@ -52,29 +65,29 @@ public final class SlowSyncs {
                 .map(times -> Math.clamp(times, 1, Integer.MAX_VALUE));
     }
 
-    /** Returns since when each replica is not in sync, and since when it is again. */
-    public static SortedMap<String, Setback> remember(Situation situation) {
-        SortedMap<String, Setback> next = new TreeMap<>();
+    /** Returns the replicas that are not in sync, or have not been so for long. */
+    public static Map<Link, Sync> syncs(Situation situation) {
+        Map<Link, Sync> next = new LinkedHashMap<>();
         for (Shard shard : situation.shards().values()) {
             shard.owner()
                     .ifPresent(primary -> replicas(primary, situation)
-                            .forEach(replica -> remember(replica, primary, situation, next)));
+                            .forEach(replica -> sync(replica, primary, situation)
+                                    .ifPresent(sync -> next.put(Link.of(replica, primary, situation), sync))));
         }
         return next;
     }
 
-    private static void remember(Member replica, Member primary, Situation situation, SortedMap<String, Setback> next) {
-        Optional<Instant> behind = noted(BEHIND, replica, primary, situation);
-        if (replica.inSync() && behind.isPresent()) {
-            Instant since = noted(IN_SYNC, replica, primary, situation).orElse(situation.now());
-            if (!since.plus(PROVEN).isAfter(situation.now())) {
-                return;
-            }
-            next.put(key(IN_SYNC, replica, primary, situation), new Setback(1, since));
+    private static Optional<Sync> sync(Member replica, Member primary, Situation situation) {
+        Optional<Sync> before = noted(replica, primary, situation);
+        if (replica.inSync()) {
+            Instant since = before.flatMap(Sync::inSyncSince).orElse(situation.now());
+            return before.filter(_ -> since.plus(PROVEN).isAfter(situation.now()))
+                    .map(sync -> new Sync(sync.triedSince(), Optional.of(since)));
         }
-        behind.or(() -> Optional.of(situation.now())
-                        .filter(_ -> !replica.inSync() && replica.follows().equals(primary.nodeId())))
-                .ifPresent(since -> next.put(key(BEHIND, replica, primary, situation), new Setback(1, since)));
+        return before.map(Sync::triedSince)
+                .or(() -> Optional.of(situation.now())
+                        .filter(_ -> replica.follows().equals(primary.nodeId())))
+                .map(since -> new Sync(since, Optional.empty()));
     }
 
     private static Stream<Member> replicas(Member primary, Situation situation) {
@@ -86,16 +99,10 @@ public final class SlowSyncs {
         return estimate.compareTo(LEAST_PATIENCE) > 0 ? estimate : LEAST_PATIENCE;
     }
 
-    private static Optional<Instant> noted(String what, Member replica, Member primary, Situation situation) {
-        return situation.ledger().setbacks().isEmpty()
+    private static Optional<Sync> noted(Member replica, Member primary, Situation situation) {
+        // Most clusters have no entry, and a fingerprint takes time.
+        return situation.recall(SYNCS).isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(situation.ledger().setbacks().get(key(what, replica, primary, situation)))
-                        .map(Setback::noticedAt);
-    }
-
-    /** New directives or resources may mend the cause, so they begin a new count. */
-    private static String key(String what, Member replica, Member primary, Situation situation) {
-        return what + replica.name() + "/" + primary.name() + "/"
-                + situation.inputs().fingerprint().hex();
+                : situation.recall(SYNCS, Link.of(replica, primary, situation));
     }
 }

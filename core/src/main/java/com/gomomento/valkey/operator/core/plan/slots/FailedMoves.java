@@ -8,16 +8,17 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +42,11 @@ public final class FailedMoves {
 
     /** An earlier failure belongs to another change. */
     private static final Duration RECENT = Duration.ofMinutes(10);
+
+    public static final Memory<Ends, Ledger.Setback> FAILURES = Memory.preventingRest("failed slot moves");
+
+    /** The two primaries of a move. */
+    public record Ends(NodeId source, NodeId target) {}
 
     private FailedMoves() {}
 
@@ -113,8 +119,8 @@ public final class FailedMoves {
     }
 
     /** Returns how often moves between each pair of nodes have failed in a row, and since when it is so many. */
-    public static SortedMap<String, Ledger.Setback> remember(Situation situation, List<Action> planned) {
-        SortedMap<String, Ledger.Setback> setbacks = new TreeMap<>();
+    public static Map<Ends, Ledger.Setback> failures(Situation situation, List<Action> planned) {
+        Map<Ends, Ledger.Setback> failures = new LinkedHashMap<>();
         for (Member source : situation.live()) {
             if (source.answer().orElseThrow().migrations().isEmpty()) {
                 continue;
@@ -126,11 +132,11 @@ public final class FailedMoves {
                     Instant noticed = triesAgain(source, target, planned)
                             ? situation.now()
                             : noticed(source, target, count, situation);
-                    setbacks.put(key(source, target), new Ledger.Setback(count, noticed));
+                    failures.put(new Ends(source.liveId(), target), new Ledger.Setback(count, noticed));
                 }
             });
         }
-        return setbacks;
+        return failures;
     }
 
     private static boolean triesAgain(Member source, NodeId target, List<Action> planned) {
@@ -141,14 +147,11 @@ public final class FailedMoves {
     }
 
     private static Instant noticed(Member source, NodeId target, int count, Situation situation) {
-        return Optional.ofNullable(situation.ledger().setbacks().get(key(source, target)))
+        return situation
+                .recall(FAILURES, new Ends(source.liveId(), target))
                 .filter(known -> known.count() == count)
                 .map(Ledger.Setback::noticedAt)
                 .orElse(situation.now());
-    }
-
-    private static String key(Member source, NodeId target) {
-        return source.liveId() + " " + target;
     }
 
     private static int inARow(Member source, NodeId target) {

@@ -1,15 +1,15 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
-import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /**
  * Calls for a person if the operator has waited for the same things for long. Many waits have no next step that is safe, and their
@@ -20,20 +20,21 @@ public final class LongWait {
     /** Kubernetes has given up a lost node by then, and the longest pause between two tries is over. */
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
+    /** By the texts of the reasons. */
+    public static final Memory<List<String>, Instant> WAITS = Memory.preventingRest("waits without progress");
+
     private LongWait() {}
 
     /** Advises users if the reasons of this plan have not changed for too long. */
     public static void tell(Situation situation, Draft draft) {
-        remember(situation, draft).values().stream()
-                .map(Setback::noticedAt)
+        waits(situation, draft).values().stream()
                 .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
                 .forEach(since -> draft.advise("the operator has made no progress since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }
 
     /** Returns since when the reasons are those of this plan. A cluster that is paused, Invalid or ready for a cut-over waits for its user, who knows. */
-    public static SortedMap<String, Setback> remember(Situation situation, Draft draft) {
-        SortedMap<String, Setback> next = new TreeMap<>();
+    public static Map<List<String>, Instant> waits(Situation situation, Draft draft) {
         List<Reason> reasons = draft.reasons();
         boolean follows = draft.fill()
                 .next()
@@ -44,9 +45,9 @@ public final class LongWait {
                 && reasons.stream()
                         .noneMatch(
                                 reason -> reason.kind() == Reason.Kind.PAUSED || reason.kind() == Reason.Kind.INPUT)) {
-            String key = "waits/" + reasons.stream().map(Reason::text).toList().hashCode();
-            next.put(key, situation.ledger().setbacks().getOrDefault(key, new Setback(1, situation.now())));
+            List<String> texts = reasons.stream().map(Reason::text).toList();
+            return Map.of(texts, situation.recall(WAITS, texts).orElse(situation.now()));
         }
-        return next;
+        return Map.of();
     }
 }

@@ -1,21 +1,27 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Estimates how long a full sync or a resharding will last, from its speed so far. Times are rounded, so that the status changes rarely. */
 public final class TimeLeft {
-    private static final String RESHARDING = "resharding/";
+
+    /** By the number of shards in the spec. */
+    public static final Memory<Integer, Beginning> RESHARDING = Memory.preventingRest("the speed of a resharding");
+
     private static final int SECONDS_A_STEP = 5;
     private static final int MINUTE = 60;
     private static final int HOUR = 3600;
+
+    /** When slots began to move, and how many were left then. */
+    public record Beginning(int slotsLeft, Instant at) {}
 
     private TimeLeft() {}
 
@@ -29,34 +35,34 @@ public final class TimeLeft {
     /** Returns words such as {@code (about 3 min left)}, after a space. Returns nothing until the first slots have arrived. */
     static String ofResharding(Situation situation, Draft draft) {
         int left = draft.resharding().slotsLeft().orElse(0);
-        return Optional.ofNullable(situation.ledger().setbacks().get(key(situation)))
-                .filter(begun -> begun.count() > left && begun.noticedAt().isBefore(situation.now()))
-                .map(begun ->
-                        Duration.between(begun.noticedAt(), situation.now()).toMillis()
-                                / 1000.0
-                                * left
-                                / (begun.count() - left))
+        return beginning(situation)
+                .filter(begun -> begun.slotsLeft() > left && begun.at().isBefore(situation.now()))
+                .map(begun -> Duration.between(begun.at(), situation.now()).toMillis()
+                        / 1000.0
+                        * left
+                        / (begun.slotsLeft() - left))
                 .map(seconds -> " (" + words(seconds) + ")")
                 .orElse("");
     }
 
-    /** Returns when slots began to move, and how many were left then. The count begins anew after a problem has stopped them. */
-    public static SortedMap<String, Setback> remember(Situation situation, Draft draft) {
-        SortedMap<String, Setback> next = new TreeMap<>();
-        boolean flowing = draft.resharding().progress().isPresent();
-        if (draft.resharding().slotsLeft().isPresent()
-                && (flowing || draft.reasons().stream().allMatch(reason -> reason.kind() == Reason.Kind.PROGRESS))) {
-            int left = draft.resharding().slotsLeft().getAsInt();
-            Optional.ofNullable(situation.ledger().setbacks().get(key(situation)))
-                    .filter(begun -> begun.count() >= left)
-                    .or(() -> Optional.of(new Setback(left, situation.now())).filter(_ -> flowing))
-                    .ifPresent(begun -> next.put(key(situation), begun));
+    /** Returns the beginning of the resharding that is under way. It begins anew after a problem has stopped the slots. */
+    public static Map<Integer, Beginning> resharding(Situation situation, Draft draft) {
+        boolean moving = draft.resharding().progress().isPresent();
+        boolean troubled =
+                !moving && draft.reasons().stream().anyMatch(reason -> reason.kind() != Reason.Kind.PROGRESS);
+        if (draft.resharding().slotsLeft().isEmpty() || troubled) {
+            return Map.of();
         }
-        return next;
+        int left = draft.resharding().slotsLeft().getAsInt();
+        return beginning(situation)
+                .filter(begun -> begun.slotsLeft() >= left)
+                .or(() -> Optional.of(new Beginning(left, situation.now())).filter(_ -> moving))
+                .map(begun -> Map.of(situation.spec().shards(), begun))
+                .orElse(Map.of());
     }
 
-    private static String key(Situation situation) {
-        return RESHARDING + situation.spec().shards();
+    private static Optional<Beginning> beginning(Situation situation) {
+        return situation.recall(RESHARDING, situation.spec().shards());
     }
 
     private static String words(double seconds) {

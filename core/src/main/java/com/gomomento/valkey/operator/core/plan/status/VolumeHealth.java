@@ -1,10 +1,11 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
-import com.gomomento.valkey.operator.core.plan.Ledger.Setback;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
@@ -17,8 +18,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -37,6 +38,12 @@ public final class VolumeHealth {
     private static final int MOST_SENTENCES = 5;
 
     private static final Pattern STORAGE = Pattern.compile("(?i)volume|storage");
+
+    /** A server's count never falls, so an entry stays as long as its pod. */
+    public static final Memory<NodeName, SlowFsyncs> SLOW_FSYNCS = Memory.allowingRest("slow fsyncs");
+
+    /** How many fsyncs a server has delayed, and when that number last rose. */
+    public record SlowFsyncs(long count, Instant noticedAt) {}
 
     private VolumeHealth() {}
 
@@ -155,25 +162,20 @@ public final class VolumeHealth {
                         .toList());
     }
 
-    /** Returns, for each server that has ever delayed an fsync, how often it has, and when that number last rose. */
-    public static SortedMap<String, Setback> remember(Situation situation) {
-        SortedMap<String, Setback> next = new TreeMap<>();
+    /** Returns the servers that have ever delayed an fsync. */
+    public static Map<NodeName, SlowFsyncs> slowFsyncs(Situation situation) {
+        Map<NodeName, SlowFsyncs> next = new TreeMap<>();
         situation
                 .live()
                 .forEach(member -> member.appendOnlyFile()
                         .filter(file -> file.delayedFsyncs() > 0)
-                        .ifPresent(file -> next.put(key(member), delays(member, file, situation))));
+                        .ifPresent(file -> next.put(member.name(), delays(member, file, situation))));
         return next;
     }
 
-    private static Setback delays(Member member, AppendOnlyFile file, Situation situation) {
-        int count = Math.clamp(file.delayedFsyncs(), 0, Integer.MAX_VALUE);
-        Setback before = situation.ledger().setbacks().getOrDefault(key(member), new Setback(0, Instant.EPOCH));
-        return count > before.count() ? new Setback(count, situation.now()) : before;
-    }
-
-    private static String key(Member member) {
-        return "slow-disk/" + member.name();
+    private static SlowFsyncs delays(Member member, AppendOnlyFile file, Situation situation) {
+        SlowFsyncs before = situation.recall(SLOW_FSYNCS, member.name()).orElse(new SlowFsyncs(0, Instant.EPOCH));
+        return file.delayedFsyncs() > before.count() ? new SlowFsyncs(file.delayedFsyncs(), situation.now()) : before;
     }
 
     /** Returns the condition {@code StartedFromVolume}, while pods that have started on old volumes are less than a day old. */

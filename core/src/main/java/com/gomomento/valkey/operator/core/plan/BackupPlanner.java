@@ -46,7 +46,8 @@ public final class BackupPlanner {
             return List.of();
         }
         BackupView view = seen.get();
-        List<BackupAction> actions = new ArrayList<>(Expiry.actions(declaration, view, published, now));
+        List<BackupAction> actions = new ArrayList<>(
+                Expiry.actions(declaration.uid(), declaration.details().backup(), view, published, now));
         published
                 .details()
                 .backup()

@@ -48,9 +48,9 @@ final class NextLedger {
             Instant wordedAt,
             Instant nextHeartbeat) {
         LedgerBuilder next = new LedgerBuilder(situation.ledger());
-        next.cluster = situation.declaration().uid();
+        next.cluster = situation.metadata().uid();
         if (declared.basis() != Situation.Basis.PODS) {
-            next.lastGood = Optional.of(declared.spec());
+            next.lastGood = Optional.of(declared.spec().resolved());
         }
         next.endings = endings(situation);
         next.silentSince = since(member -> isSilent(member, situation), situation, situation.missing()::silentSince);

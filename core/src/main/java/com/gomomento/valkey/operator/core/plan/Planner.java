@@ -55,6 +55,7 @@ import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
+import com.gomomento.valkey.operator.core.plan.status.StatusWithoutSpec;
 import com.gomomento.valkey.operator.core.plan.status.StatusWriter;
 import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.plan.volumes.InheritanceRule;
@@ -218,7 +219,7 @@ public final class Planner {
         Ledger ledger = remembered.of(declaration.uid(), now);
         Draft draft = new Draft(declaration.key(), ledger, now, HALTED_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
-        ClusterStatus status = StatusWriter.halted(declaration, published, unreadable);
+        ClusterStatus status = StatusWithoutSpec.halted(declaration, published, unreadable);
         heartbeat.explain(status, draft, ledger);
         Ledger next = ledger.withSaid(draft.said(), heartbeat.next());
         return new Plan(List.of(), status, draft.requeueAfter(), draft.reasons(), draft.events(), next);
@@ -244,7 +245,7 @@ public final class Planner {
 
         inForce.fault().ifPresent(fault -> draft.because(Reason.Kind.INPUT, fault));
         if (inForce.spec().isEmpty()) {
-            ClusterStatus status = StatusWriter.unresolved(
+            ClusterStatus status = StatusWithoutSpec.unresolved(
                     declaration,
                     published,
                     observation.kubernetes().pods(),
@@ -274,7 +275,7 @@ public final class Planner {
         if (Succession.underWay(situation)) {
             draft.stillDisrupted(HandoverRule.POLL);
         }
-        apply(rules, basis == Basis.DECLARED, valid, situation, draft);
+        apply(rules, inForce, situation, draft);
         if (declaration.paused()
                 && !(draft.actions().isEmpty() && draft.reasons().isEmpty())) {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
@@ -322,13 +323,15 @@ public final class Planner {
         return ledger.withResults(unanswered, ledger.pending(), ledger.directives());
     }
 
-    private static void apply(List<Rule> rules, boolean declared, boolean valid, Situation situation, Draft draft) {
+    private static void apply(List<Rule> rules, SpecInForce inForce, Situation situation, Draft draft) {
+        boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
+        boolean declared = inForce.source() != SpecInForce.Source.PODS;
         draft.fill()
                 .publish(situation
                         .cluster()
                         .published()
                         .flatMap(status -> status.details().fill()));
-        boolean collected = situation.cluster().kubernetes().isCollected(situation.declaration());
+        boolean collected = situation.cluster().kubernetes().isCollected(inForce.declaration());
         for (Rule rule : rules) {
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.
             boolean allowed = rule instanceof Rule.Repair || (declared && (valid || rule instanceof RebalanceRule));
@@ -338,7 +341,7 @@ public final class Planner {
             }
         }
         draft.speaks(Planner.class);
-        if (situation.declaration().deleting()) {
+        if (situation.metadata().deleting()) {
             draft.because(
                     Reason.Kind.PAUSED,
                     "the cluster is being deleted"

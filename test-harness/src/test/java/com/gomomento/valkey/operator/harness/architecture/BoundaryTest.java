@@ -125,6 +125,19 @@ class BoundaryTest {
             .doNotHaveSimpleName("SpecInForce")
             .should(useOnlyLowerRooms());
 
+    /** A declaration may be the written one, of which nothing may take effect while it is Invalid. */
+    @ArchTest
+    static final ArchRule RULES_READ_ONLY_THE_SPEC_IN_FORCE = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    RULE_ROOMS.stream().map(room -> PLAN + "." + room).toArray(String[]::new))
+            .and()
+            .doNotHaveSimpleName("StatusWithoutSpec")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.(ClusterDeclaration|DeclarationDetails)")
+            .because("rules read Situation.spec() and Situation.metadata()");
+
     @ArchTest
     static final ArchRule NOBODY_OUTSIDE_OF_THE_PLANNER_NAMES_ITS_ROOMS = noClasses()
             .that()

@@ -69,7 +69,7 @@ public final class BackupRuns {
     private void decide() {
         Optional<Backup> current = view.current();
         if (current.filter(backup -> backup.status().origin().isPresent()
-                        && !backup.isOf(situation.declaration().uid()))
+                        && !backup.isOf(situation.metadata().uid()))
                 .isPresent()) {
             write(current.get(), abandoned(current.get()));
             return;
@@ -93,7 +93,7 @@ public final class BackupRuns {
                     .findFirst()
                     .map(backup -> new MoverTask(
                             token(backup).orElseThrow(),
-                            new MoverTask.Delete(Expiry.store(backup, situation.declaration()), backup),
+                            new MoverTask.Delete(Expiry.store(backup, situation.spec()), backup),
                             Optional.empty(),
                             Optional.of(situation.spec().server().resources())))
                     .ifPresent(task -> actions.add(new BackupAction.Start(task)));
@@ -126,8 +126,8 @@ public final class BackupRuns {
                 .orElse("starting the mover");
         if (backup.status().origin().isEmpty()) {
             BackupStatus.Origin origin = new BackupStatus.Origin(
-                    situation.declaration().uid(),
-                    situation.declaration().details().backup().orElseThrow().store(),
+                    situation.metadata().uid(),
+                    situation.spec().backup().orElseThrow().store(),
                     DataHistory.ancestry(situation).ancestors());
             write(
                     backup,
@@ -140,7 +140,7 @@ public final class BackupRuns {
                             Optional.empty(),
                             false));
         } else if (!write(backup, pending(backup.status(), message))) {
-            MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.declaration()), backup);
+            MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.spec()), backup);
             actions.add(new BackupAction.Start(Layout.of(SlotSet.ALL, situation)
                     .orElseThrow()
                     .task(token(backup).orElseThrow(), job, 0, situation)));

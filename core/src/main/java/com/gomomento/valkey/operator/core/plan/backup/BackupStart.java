@@ -18,7 +18,7 @@ final class BackupStart {
 
     /** Returns what a backup waits for, as a clause. {@code busy} says that this step changes the cluster. */
     static Optional<String> obstacle(Backup backup, Situation situation, boolean busy) {
-        if (situation.declaration().details().backup().isEmpty()) {
+        if (situation.spec().backup().isEmpty()) {
             return Optional.of("the ValkeyCluster has spec.backup.store");
         }
         if (Filling.of(situation).isPresent()) {

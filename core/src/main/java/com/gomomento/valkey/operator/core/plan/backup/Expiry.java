@@ -7,8 +7,8 @@ import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Store;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.situation.Spec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +24,13 @@ public final class Expiry {
 
     /** Returns the writes that mark backups as expired, and that delete the ValkeyBackups of old failures. */
     public static List<BackupAction> actions(
-            ClusterDeclaration cluster, BackupView view, ClusterStatus status, Instant now) {
-        Stream<BackupAction> expired = cluster.details().backup().stream()
+            String clusterUid, Optional<BackupSpec> backups, BackupView view, ClusterStatus status, Instant now) {
+        Stream<BackupAction> expired = backups.stream()
                 // A refill may need any of them, and the status may not have the time of the loss yet.
                 .filter(_ -> status.unfinishedFill().isEmpty())
                 // The backups of ancestors stay. Others may continue their data, too, and their losses are not known
                 // here.
-                .flatMap(spec -> expired(spec.retention(), view.good(cluster.uid()), status, now))
+                .flatMap(spec -> expired(spec.retention(), view.good(clusterUid), status, now))
                 .map(backup -> new BackupAction.WriteStatus(
                         backup,
                         backup.status()
@@ -70,15 +70,11 @@ public final class Expiry {
     }
 
     /** Returns the store of a backup that has run. If the spec still names that place, its credentials are the newer ones. */
-    static Store store(Backup backup, ClusterDeclaration cluster) {
-        return store(backup.status().origin().orElseThrow().store(), cluster);
+    static Store store(Backup backup, Spec spec) {
+        return store(backup.status().origin().orElseThrow().store(), spec);
     }
 
-    static Store store(Store kept, ClusterDeclaration cluster) {
-        return cluster.details()
-                .backup()
-                .map(BackupSpec::store)
-                .filter(kept::isSamePlace)
-                .orElse(kept);
+    static Store store(Store kept, Spec spec) {
+        return spec.backup().map(BackupSpec::store).filter(kept::isSamePlace).orElse(kept);
     }
 }

@@ -139,14 +139,9 @@ final class FillAttempts {
                                 .map(answer -> answer.memory().maxBytes() + " " + lasting(answer.directives()))
                                 .toList()
                                 .toString(),
-                        situation.declaration().requests().getOrDefault(Fill.RETRY, "")
+                        situation.metadata().annotation(Fill.RETRY).orElse("")
                                 // A value may have been too large for the mover.
-                                + situation
-                                        .declaration()
-                                        .details()
-                                        .moverResources()
-                                        .memory()
-                                        .orElse(""))
+                                + situation.spec().moverResources().memory().orElse(""))
                 .hex();
     }
 

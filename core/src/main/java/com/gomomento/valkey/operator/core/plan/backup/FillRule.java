@@ -62,8 +62,7 @@ public final class FillRule implements Rule.Repair {
         int attempts = before.map(fill -> fill.attempt().number()).orElse(0);
         Optional<Fill> unfinished = before.filter(Fill::isUnfinished);
         Optional<MoverUser> asked = situation
-                .declaration()
-                .details()
+                .spec()
                 .bootstrap()
                 .map(bootstrap -> bootstrap instanceof Bootstrap.Import ? MoverUser.IMPORT : MoverUser.RESTORE);
         if (!situation.formed() || unfinished.filter(Fill::isBootstrapping).isPresent()) {

@@ -47,7 +47,7 @@ sealed interface FillSource {
         }
         return fill.lost()
                 .map(lost -> ofRefill(lost.slots(), fill, situation))
-                .or(() -> situation.declaration().details().bootstrap().map(asked -> ofBootstrap(asked, view.get())))
+                .or(() -> situation.spec().bootstrap().map(asked -> ofBootstrap(asked, view.get())))
                 .orElseGet(() -> new Awaited("spec.bootstrap was removed before all data had arrived;"
                         + " delete the cluster and create it again"));
     }
@@ -74,7 +74,7 @@ sealed interface FillSource {
                 .or(() -> first.filter(source -> !source.listed())
                         .map(source -> new Known(
                                 new MoverTask.Restore(
-                                        Expiry.store(source.store(), situation.declaration()),
+                                        Expiry.store(source.store(), situation.spec()),
                                         source.name(),
                                         Optional.empty(),
                                         source.files(),
@@ -89,10 +89,10 @@ sealed interface FillSource {
     private static Store store(Backup backup, Optional<Ancestry.Source> first, Situation situation) {
         Store kept = backup.status().origin().orElseThrow().store();
         Store worked = first.filter(source -> source.store().isSamePlace(kept)
-                        && !backup.isOf(situation.declaration().uid()))
+                        && !backup.isOf(situation.metadata().uid()))
                 .map(Ancestry.Source::store)
                 .orElse(kept);
-        return Expiry.store(worked, situation.declaration());
+        return Expiry.store(worked, situation.spec());
     }
 
     private static FillSource ofBootstrap(Bootstrap asked, BackupView view) {

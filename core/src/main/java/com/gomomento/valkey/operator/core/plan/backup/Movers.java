@@ -49,8 +49,7 @@ public final class Movers {
     /** True if the user asks for the cut-over of an import. */
     static boolean isToCutOver(Situation situation) {
         return situation
-                .declaration()
-                .details()
+                .spec()
                 .bootstrap()
                 .filter(asked -> asked instanceof Bootstrap.Import wish && wish.cutOver())
                 .isPresent();

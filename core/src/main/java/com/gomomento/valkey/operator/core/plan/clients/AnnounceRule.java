@@ -69,7 +69,7 @@ public final class AnnounceRule implements Rule.Repair {
         if (hasOutsideName(member)) {
             set(member, new TreeMap<>(insideAddress(member, situation)), draft);
         } else if (BY_NAME.equals(told(member).get(Announcement.TYPE))
-                && situation.spec().endpoint().tls().isEmpty()) {
+                && situation.spec().tls().isEmpty()) {
             set(member, changes(member, inside(situation).apply(member)), draft);
         }
     }
@@ -77,7 +77,7 @@ public final class AnnounceRule implements Rule.Repair {
     private static Map<String, String> insideAddress(Member member, Situation situation) {
         return Map.of(
                 Announcement.HOSTNAME,
-                member.name() + "." + situation.spec().endpointHost(),
+                member.name() + "." + situation.spec().resolved().endpointHost(),
                 portDirective(situation),
                 "0");
     }
@@ -123,7 +123,7 @@ public final class AnnounceRule implements Rule.Repair {
     }
 
     private static Function<Member, Map<String, String>> inside(Situation situation) {
-        boolean byName = situation.spec().endpoint().tls().isPresent();
+        boolean byName = situation.spec().tls().isPresent();
         boolean keepsType = byName || isOutsideNameKnown(situation);
         return member -> {
             Map<String, String> wanted = new TreeMap<>(insideAddress(member, situation));
@@ -139,11 +139,12 @@ public final class AnnounceRule implements Rule.Repair {
                 .flatMap(view -> view.beliefs().all().stream())
                 .filter(line -> situation.standingById().containsKey(line.id()))
                 .flatMap(line -> line.hostname().stream())
-                .anyMatch(name -> !name.endsWith("." + situation.spec().endpointHost()));
+                .anyMatch(
+                        name -> !name.endsWith("." + situation.spec().resolved().endpointHost()));
     }
 
     private static String portDirective(Situation situation) {
-        return situation.spec().endpoint().tls().isPresent() ? Announcement.TLS_PORT : Announcement.PORT;
+        return situation.spec().tls().isPresent() ? Announcement.TLS_PORT : Announcement.PORT;
     }
 
     private static SortedMap<String, String> told(Member member) {

@@ -28,8 +28,8 @@ public final class ConnectionRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         KubernetesView view = situation.cluster().kubernetes();
-        Endpoint endpoint = situation.spec().endpoint();
-        ClusterKey key = situation.spec().key();
+        Endpoint endpoint = situation.spec().resolved().endpoint();
+        ClusterKey key = situation.metadata().key();
         boolean tls = endpoint.tls().isPresent();
         if (view.details().clientObjects().isEmpty()
                 || (tls && view.certificates().isEmpty())) {

@@ -34,7 +34,7 @@ public final class ExternalServiceRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         Optional<ClientObject.Service> present = Wishes.seen(situation).service(NAME);
-        Optional<External> external = situation.spec().reach().external();
+        Optional<External> external = situation.spec().external();
         if (situation.basis() == Situation.Basis.PODS) {
             present.ifPresent(_ -> lead(new PodPorts(situation), situation, draft));
         } else if (external.isEmpty()) {
@@ -87,7 +87,7 @@ public final class ExternalServiceRule implements Rule.Repair {
         if (external.service().type() == ServiceOptions.Type.LOAD_BALANCER
                 && Wishes.seen(situation).address(NAME).isEmpty()) {
             return Optional.of("the load balancer of the Service "
-                    + NAME.of(situation.spec().key()) + " has an address");
+                    + NAME.of(situation.metadata().key()) + " has an address");
         }
         if (!situation.cluster().access().reasons().isEmpty()) {
             return Optional.of("users and certificates are in force");
@@ -111,7 +111,7 @@ public final class ExternalServiceRule implements Rule.Repair {
                 .map(_ -> "all pods tell clients their addresses inside Kubernetes again");
         draft.because(
                 Reason.Kind.PROGRESS,
-                "removing the Service " + NAME.of(situation.spec().key()),
+                "removing the Service " + NAME.of(situation.metadata().key()),
                 obstacle);
         if (obstacle.isEmpty()) {
             objects.forEach(object -> draft.act(new ClientAction.Delete(

@@ -34,7 +34,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        if (!situation.spec().reach().isStandalone()) {
+        if (!situation.spec().isStandalone()) {
             return;
         }
         situation.live().stream()

@@ -37,7 +37,7 @@ public final class StandaloneServicesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        if (!situation.spec().reach().isStandalone()) {
+        if (!situation.spec().isStandalone()) {
             return;
         }
         for (ServiceName name : List.of(ServiceName.PRIMARY, ServiceName.REPLICAS)) {
@@ -55,7 +55,7 @@ public final class StandaloneServicesRule implements Rule.Repair {
     }
 
     private static ServiceOptions options(ServiceName name, Situation situation, Draft draft) {
-        ServiceOptions wanted = situation.spec().reach().service();
+        ServiceOptions wanted = situation.spec().service();
         return situation.basis() != Situation.Basis.PODS && Wishes.mayHave(wanted, name, situation, draft)
                 ? wanted
                 : Wishes.seen(situation)

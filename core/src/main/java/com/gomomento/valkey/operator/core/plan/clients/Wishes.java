@@ -42,7 +42,7 @@ final class Wishes {
         write(wanted, situation).ifPresent(write -> {
             draft.progress(
                     Draft.Rank.ASIDE,
-                    "updating the Service " + service.of(situation.spec().key()));
+                    "updating the Service " + service.of(situation.metadata().key()));
             draft.act(write);
         });
     }
@@ -73,7 +73,7 @@ final class Wishes {
         }
         draft.because(
                 Reason.Kind.PROGRESS,
-                "opening the Service " + service.of(situation.spec().key()) + " to the outside",
+                "opening the Service " + service.of(situation.metadata().key()) + " to the outside",
                 Optional.of("every pod asks for a password"));
         return false;
     }

@@ -111,7 +111,7 @@ public final class DirectivesRule implements Rule.Change {
                         .change(member)
                         .filter(change -> change.containsKey("maxmemory"))
                         .isEmpty()
-                || ServerConfig.maxmemory(situation.spec()) <= most;
+                || ServerConfig.maxmemory(situation.spec().resolved()) <= most;
         ServerVersion wished = situation.spec().server().version();
         return fits
                 && member.version()

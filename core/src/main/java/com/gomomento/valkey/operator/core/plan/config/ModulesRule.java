@@ -38,7 +38,7 @@ public final class ModulesRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         List<ModuleLine> wanted = ModuleLine.in(situation.spec().server().directives());
-        advise(situation.spec(), wanted, draft);
+        advise(situation.spec().resolved(), wanted, draft);
         situation.live().stream()
                 .filter(member -> ModuleFit.unloaded(member).isPresent()
                         && situation.inputs().hasCurrentTemplate(member)

@@ -81,7 +81,7 @@ public final class UnprovenSpec {
                 .flatMap(ignored -> running(wished)
                         .or(() -> previous(wished)
                                 .filter(last -> mayReadVolumes(last, wished))
-                                .map(last -> with(last, wished.spec()))))
+                                .map(last -> with(last, wished.spec().resolved()))))
                 .map(with)
                 .orElse(wished);
     }
@@ -90,8 +90,10 @@ public final class UnprovenSpec {
     public static Optional<StoredSpec.Previous> previous(Situation wished) {
         return SpecInForce.stored(wished.cluster().published())
                 .filter(_ -> wished.formed() && !proven(wished))
-                .map(stored -> stored.previous().orElseGet(() -> asPrevious(stored.resolve(wished.declaration()))))
-                .filter(last -> differ(with(last, wished.spec()), wished.spec()));
+                .map(stored -> stored.previous()
+                        .orElseGet(() -> asPrevious(wished.metadata().resolve(stored))))
+                .filter(last -> differ(
+                        with(last, wished.spec().resolved()), wished.spec().resolved()));
     }
 
     /** The first spec of a cluster that was created again may be too old for its volumes, and never have run. */
@@ -235,6 +237,6 @@ public final class UnprovenSpec {
         PodView pod = member.pod().orElseThrow();
         return AsMade.server(
                         pod, member.version(), situation.inputs().directives().written(member))
-                .flatMap(server -> AsMade.of(pod, situation.spec().withServer(server)));
+                .flatMap(server -> AsMade.of(pod, situation.spec().resolved().withServer(server)));
     }
 }

@@ -84,7 +84,7 @@ public final class MeetRule implements Rule.Repair {
 
     /** With TLS, clients are sent to a node by its name. DNS has that once the pod is Ready, and resolvers remember a name that was missing. */
     private static boolean lacksName(Member member, Situation situation) {
-        return situation.spec().endpoint().tls().isPresent()
+        return situation.spec().tls().isPresent()
                 && !member.ownsSlots()
                 && member.follows().isEmpty()
                 && !member.neverReady()

@@ -39,11 +39,12 @@ public final class BookkeepingRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        if (situation.formed() && situation.declaration().formedAt().isEmpty()) {
+        if (situation.formed() && !situation.metadata().isMarkedAsFormed()) {
             draft.act(new KubernetesAction.MarkFormed());
         }
-        SortedMap<String, String> common = Markers.labels(situation.spec().key());
-        SortedMap<String, String> madeWith = ServerConfig.madeWith(situation.spec());
+        SortedMap<String, String> common = Markers.labels(situation.metadata().key());
+        SortedMap<String, String> madeWith =
+                ServerConfig.madeWith(situation.spec().resolved());
         for (Member member : situation.members().values()) {
             NodeRecord.Status status = MemberLifecycle.status(member, situation);
             boolean stays = member.recorded() && !draft.deletesRecord(member.name());
@@ -99,11 +100,7 @@ public final class BookkeepingRule implements Rule.Repair {
         // In an action of its own. Services select by labels, which must not wait until the API server accepts an
         // annotation of the user.
         SortedMap<String, String> usersLabels = new TreeMap<>();
-        situation
-                .declaration()
-                .podOptions()
-                .labels()
-                .forEach((name, value) -> wish(name, value, pod.labels(), usersLabels));
+        situation.spec().podLabels().forEach((name, value) -> wish(name, value, pod.labels(), usersLabels));
         mark(pod, usersLabels, users, draft);
         if (!users.isEmpty()) {
             draft.because(Reason.Kind.PROGRESS, "setting annotations on pod " + pod.name());

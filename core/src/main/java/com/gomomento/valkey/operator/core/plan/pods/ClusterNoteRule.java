@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.pods;
 
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.BackupView;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.Metadata;
@@ -11,6 +10,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.ClusterMetadata;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -37,20 +37,20 @@ public final class ClusterNoteRule implements Rule.Repair {
     public void apply(Situation situation, Draft draft) {
         situation.cluster().kubernetes().details().objects().ifPresent(view -> {
             note(view, situation, draft);
-            tell(view.earlier(situation.declaration()), situation, draft);
+            tell(situation.metadata().earlierClusters(view), situation, draft);
         });
     }
 
     private static void note(ObjectView view, Situation situation, Draft draft) {
-        ClusterDeclaration cluster = situation.declaration();
+        ClusterMetadata cluster = situation.metadata();
         boolean served = situation.formed() && !draft.fill().isBootstrapping();
         // Without a restore or an import, there is nothing to say about a cluster before it serves.
         if (view.config().isEmpty()
                 || cluster.deleting()
-                || (!served && cluster.details().bootstrap().isEmpty())) {
+                || (!served && situation.spec().bootstrap().isEmpty())) {
             return;
         }
-        ClusterNote note = ClusterNote.of(cluster, view, served).with(DataHistory.ancestry(situation));
+        ClusterNote note = cluster.wantedNote(view, served).with(DataHistory.ancestry(situation));
         Marks.Change change = Marks.Change.setting(Metadata.of(Map.of(), Map.of(ClusterNote.ANNOTATION, note.text())));
         Stream.of(
                         view.config()
@@ -58,13 +58,13 @@ public final class ClusterNoteRule implements Rule.Repair {
                                 .map(ObjectView.Config::object),
                         Optional.of(new ObjectRef(
                                         ObjectRef.Kind.CLUSTER, cluster.key().name(), cluster.uid(), ""))
-                                .filter(_ -> !ObjectView.noteOn(cluster).equals(Optional.of(note))))
+                                .filter(_ -> !cluster.note().equals(Optional.of(note))))
                 .flatMap(Optional::stream)
                 .forEach(object -> draft.actQuietly(new ObjectAction.Mark(object, "the note for a restore", change)));
     }
 
     private static void tell(List<String> earlier, Situation situation, Draft draft) {
-        boolean skipped = situation.declaration().details().bootstrap().isPresent()
+        boolean skipped = situation.spec().bootstrap().isPresent()
                 && situation.formed()
                 && (!earlier.isEmpty() || draft.fill().next().isEmpty());
         if (skipped && !situation.cluster().volumes().areInherited()) {
@@ -74,7 +74,7 @@ public final class ClusterNoteRule implements Rule.Repair {
         BackupView backups = situation.cluster().kubernetes().backups();
         if (!draft.fill().lost().isEmpty()
                 && Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY
-                && backups.good(situation.declaration().uid()).isEmpty()) {
+                && backups.good(situation.metadata().uid()).isEmpty()) {
             DataHistory.goodBackups(situation).stream()
                     .filter(backups.backups()::contains)
                     .findFirst()

@@ -31,7 +31,7 @@ public final class LeftoverRule implements Rule.Repair {
                 .kubernetes()
                 .details()
                 .objects()
-                .filter(view -> !view.blank() && !situation.declaration().deleting())
+                .filter(view -> !view.blank() && !situation.metadata().deleting())
                 .map(ObjectView::leftovers)
                 .orElse(List.of());
         for (Leftover leftover : leftovers) {

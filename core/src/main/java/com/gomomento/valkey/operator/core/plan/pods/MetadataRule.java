@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.Metadata;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
@@ -34,8 +33,7 @@ public final class MetadataRule implements Rule.Change {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Metadata common =
-                situation.declaration().details().conventions().usable().common();
+        Metadata common = situation.spec().commonMetadata();
         int most = draft.actions().size() + MOST_WRITES;
         int outdated = 0;
         for (ObjectView.Marked marked : situation
@@ -68,9 +66,9 @@ public final class MetadataRule implements Rule.Change {
 
     /** Returns what another rule writes to this object. */
     private static Metadata own(ObjectRef object, Situation situation) {
-        ClusterDeclaration cluster = situation.declaration();
+
         if (object.kind().isPod()) {
-            return new Metadata(cluster.podOptions().labels(), cluster.podAnnotations());
+            return new Metadata(situation.spec().podLabels(), situation.spec().podAnnotations());
         }
         if (object.kind() != ObjectRef.Kind.SERVICE) {
             return Metadata.NONE;

@@ -70,7 +70,7 @@ public final class FailedHandovers {
                             + " or if you delete the pod of a replica");
             return true;
         }
-        Duration first = ServerConfig.nodeTimeout(situation.spec()).multipliedBy(NODE_TIMEOUTS);
+        Duration first = ServerConfig.nodeTimeout(situation.spec().resolved()).multipliedBy(NODE_TIMEOUTS);
         Instant due = last.get().noticedAt().plus(Backoff.after(count, first, MAX_DELAY));
         draft.because(
                 Reason.Kind.REFUSED,
@@ -127,6 +127,6 @@ public final class FailedHandovers {
         return Fingerprint.of(
                 replicas(primary, situation).map(Member::name).toList().toString(),
                 situation.inputs().fingerprint().hex(),
-                situation.spec().generation() + "/" + quiet);
+                situation.spec().resolved().generation() + "/" + quiet);
     }
 }

@@ -62,7 +62,7 @@ public final class HandoverRule implements Rule.Change {
     private static boolean leavesEarly(Member owner, Situation situation) {
         return situation.inputs().notice(owner).isPresent()
                 && situation.inputs().hasCurrentTemplate(owner)
-                && !situation.spec().reach().isStandalone();
+                && !situation.spec().isStandalone();
     }
 
     /** An early handover is optional, so it waits even for a replica that may never be in sync. */

@@ -109,7 +109,7 @@ public final class TakeoverRule implements Rule.Repair {
                 .orElseThrow();
         NodeId primary = best.follows().orElseThrow();
         boolean misled = followers.stream().anyMatch(member -> misled(member, situation));
-        boolean forbidden = ServerConfig.forbidsElections(situation.spec());
+        boolean forbidden = ServerConfig.forbidsElections(situation.spec().resolved());
         boolean stale = misled || forbidden || followers.stream().allMatch(member -> stale(member, situation));
         Optional<Member> beyond = siblingBeyondACut(shard, best);
         boolean alone = Succession.voters(best).size() == 1;
@@ -171,7 +171,7 @@ public final class TakeoverRule implements Rule.Repair {
 
     /** True for a former primary that has never been in sync, beside a replica that was so until lately. */
     private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
-        return !situation.spec().reach().isStandalone()
+        return !situation.spec().isStandalone()
                 && !member.wasInSync()
                 && followers.stream().anyMatch(other -> other.wasInSync() && !stale(other, situation));
     }
@@ -234,7 +234,8 @@ public final class TakeoverRule implements Rule.Repair {
                 .flatMap(Reachable::replication)
                 .filter(link -> !link.up()
                         && !ServerConfig.standsForElection(
-                                situation.spec(), link.downSeconds().orElse(Long.MAX_VALUE) - MARGIN.toSeconds()))
+                                situation.spec().resolved(),
+                                link.downSeconds().orElse(Long.MAX_VALUE) - MARGIN.toSeconds()))
                 .isPresent();
     }
 

@@ -44,7 +44,7 @@ public final class MaxmemoryRule implements Rule.Repair {
                 && MemoryFit.lack(situation).isEmpty();
         for (Member member : following) {
             long allowed = ShardMemory.maxmemory(member, situation);
-            long ofSpec = ServerConfig.maxmemory(situation.spec());
+            long ofSpec = ServerConfig.maxmemory(situation.spec().resolved());
             Optional<PodLimits> limits = ShardMemory.limits(member, situation);
             // A server holds less before its pod shrinks or is replaced by a smaller one.
             boolean shrinks = mayShrink

@@ -41,7 +41,7 @@ public final class EpochLead {
         long missing = situation.believedOwners().keySet().stream()
                 .filter(id -> !Succession.isLive(id, situation))
                 .count();
-        return !situation.spec().reach().isStandalone()
+        return !situation.spec().isStandalone()
                 && missing > 1
                 && 2 * missing > situation.believedOwners().size();
     }

@@ -47,8 +47,8 @@ public final class NewMembers {
     public static KubernetesAction.CreateMember seat(
             Shard shard, int ordinal, Optional<NodeName> replaces, Situation situation, Set<NodeName> chosen) {
         NodeName name = MemberNames.derive(
-                situation.declaration().uid(),
-                situation.spec().key().name(),
+                situation.metadata().uid(),
+                situation.metadata().key().name(),
                 shard.id(),
                 ordinal,
                 replaces,
@@ -79,8 +79,7 @@ public final class NewMembers {
                         .map(situation.inputs()::traps)
                         .orElse(List.of()));
         return situation
-                .declaration()
-                .details()
+                .spec()
                 .storage()
                 .map(storage -> member.on(new MemberVolume.Empty(
                         storage, storage.whenDeleted() == Storage.WhenDeleted.DELETE || Filling.isNew(situation))))

@@ -143,7 +143,7 @@ public final class CopyRoom {
         Resources wanted = situation.spec().server().resources();
         PodView.Limits ofSpec = ServerConfig.limits(wanted.cpu(), wanted.memory());
         long has = member.answer().map(answer -> answer.memory().maxBytes()).orElse(0L);
-        long wished = ServerConfig.maxmemory(situation.spec());
+        long wished = ServerConfig.maxmemory(situation.spec().resolved());
         return has > 0 && has < wished && wished < Long.MAX_VALUE
                 ? new PodView.Limits(ofSpec.cpuMillis(), (long) (ofSpec.memoryBytes() * ((double) has / wished)))
                 : ofSpec;

@@ -37,13 +37,13 @@ public final class DataHistory {
     public static Stream<Backup> backups(Situation situation) {
         List<Ancestry.Ancestor> ancestors = ancestry(situation).ancestors();
         return situation.cluster().kubernetes().backups().all().reversed().stream()
-                .filter(backup -> backup.isOf(situation.declaration().uid())
+                .filter(backup -> backup.isOf(situation.metadata().uid())
                         || ancestors.stream().anyMatch(ancestor -> ancestor.has(backup)));
     }
 
     /** Returns where the cluster's data comes from, as it is to be noted. */
     public static Ancestry ancestry(Situation situation) {
-        ClusterDeclaration cluster = situation.declaration();
+        ClusterDeclaration cluster = situation.metadata().declaration();
         KubernetesView kubernetes = situation.cluster().kubernetes();
         Ancestry noted = noted(cluster, kubernetes);
         Ancestry whole = situation

@@ -32,7 +32,7 @@ public final class DiskRoom {
 
     /** Returns what a new pod of a shard waits for, as a clause, if {@code spec.storage.size} was lowered below the size of the data. */
     public static Optional<String> obstacleToCopy(Shard shard, Situation situation) {
-        Optional<Storage> storage = situation.declaration().details().storage();
+        Optional<Storage> storage = situation.spec().storage();
         return shard.owner()
                 .flatMap(owner -> owner.appendOnlyFile()
                         // Keys may have been deleted since the last rewrite.
@@ -51,11 +51,9 @@ public final class DiskRoom {
      * do so exits. Nothing waits once the user has asked for larger volumes, because only a rolling update may be able to bring them.
      */
     public static Optional<String> obstacleToChangeMembers(Predicate<Member> stays, Situation situation) {
-        long wanted =
-                situation.declaration().details().storage().map(Storage::bytes).orElse(0L);
+        long wanted = situation.spec().storage().map(Storage::bytes).orElse(0L);
         return situation.live().stream()
-                .filter(member ->
-                        stays.test(member) && !situation.spec().reach().isStandalone())
+                .filter(member -> stays.test(member) && !situation.spec().isStandalone())
                 .filter(member -> member.appendOnlyFile()
                         .filter(AppendOnlyFile::writeFailed)
                         .isPresent())

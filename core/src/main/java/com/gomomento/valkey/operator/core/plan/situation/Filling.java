@@ -18,7 +18,7 @@ public final class Filling {
     /** True if the cluster is new, and the status has yet to say that it will be filled. No slot may get an owner before. */
     public static boolean isUnannounced(Situation situation) {
         return !situation.formed()
-                && situation.declaration().details().bootstrap().isPresent()
+                && situation.spec().bootstrap().isPresent()
                 && of(situation).isEmpty();
     }
 
@@ -30,12 +30,7 @@ public final class Filling {
 
     /** Returns what the user wants for slots whose data is lost. */
     public static BackupSpec.OnShardLoss onShardLoss(Situation situation) {
-        return situation
-                .declaration()
-                .details()
-                .backup()
-                .map(BackupSpec::onShardLoss)
-                .orElse(BackupSpec.OnShardLoss.EMPTY);
+        return situation.spec().backup().map(BackupSpec::onShardLoss).orElse(BackupSpec.OnShardLoss.EMPTY);
     }
 
     /** Returns the end of a sentence about slots whose data is lost, if they simply come back. */

@@ -23,11 +23,13 @@ public final class MemoryFit {
      */
     public static Optional<String> lack(Situation situation) {
 
-        long room = ServerConfig.maxmemory(situation.spec());
+        long room = ServerConfig.maxmemory(situation.spec().resolved());
         for (Member member : situation.members().values()) {
             if (member.ownsSlots() && situation.shardOf(member).wanted()) {
                 MemoryUse memory = member.answer().orElseThrow().memory();
-                if (outgrows(memory, room) && !willEvict(member, situation.spec()) && !getsMore(member, situation)) {
+                if (outgrows(memory, room)
+                        && !willEvict(member, situation.spec().resolved())
+                        && !getsMore(member, situation)) {
                     return Optional.of(
                             member.name() + " holds " + mebibytes(memory.usedBytes())
                                     + ", and new pods would have room for " + mebibytes(room)
@@ -53,8 +55,8 @@ public final class MemoryFit {
      */
     private static boolean getsMore(Member member, Situation situation) {
         return ShardMemory.limits(member, situation)
-                .filter(limits ->
-                        limits.raised() && ServerConfig.maxmemory(situation.spec()) >= limits.maxmemoryAsMade())
+                .filter(limits -> limits.raised()
+                        && ServerConfig.maxmemory(situation.spec().resolved()) >= limits.maxmemoryAsMade())
                 .isPresent();
     }
 
@@ -91,7 +93,7 @@ public final class MemoryFit {
      * its primary has, and the kernel would end it.
      */
     public static Optional<String> evicting(Situation situation) {
-        long room = ServerConfig.maxmemory(situation.spec());
+        long room = ServerConfig.maxmemory(situation.spec().resolved());
         return situation.live().stream()
                 .filter(member ->
                         member.ownsSlots() && situation.shardOf(member).wanted())

@@ -50,7 +50,8 @@ public final class ModuleFit {
     /** Returns a module of the primary that a member lacks although the user has not given it up. */
     public static Optional<String> stillNeeded(Member member, Member owner, Situation situation) {
         return lacking(member, owner).stream()
-                .filter(name -> !ModuleDrops.allowed(situation.declaration()).contains(name))
+                .filter(name ->
+                        !ModuleDrops.allowed(situation.metadata().declaration()).contains(name))
                 .findFirst();
     }
 

@@ -23,7 +23,7 @@ public final class OutsideClients {
                 .filter(service -> !service.announced().isEmpty() && announcesItsPort(giver, service, seen))
                 .filter(service -> !announcesItsPort(taker, service, seen) || !isKnownByName(taker, service, giver))
                 .map(_ -> "clients outside of Kubernetes reach pod " + taker.name() + " through the Service "
-                        + ServiceName.EXTERNAL.of(situation.spec().key()));
+                        + ServiceName.EXTERNAL.of(situation.metadata().key()));
     }
 
     private static boolean announcesItsPort(Member member, ClientObject.Service service, ClientObjects seen) {

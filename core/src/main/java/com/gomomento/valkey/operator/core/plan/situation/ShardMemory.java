@@ -103,7 +103,7 @@ public final class ShardMemory {
     public static boolean isTooSmall(Member member, Situation situation) {
         return member.follows().isEmpty()
                 && member.record().status().lifecycle() == Lifecycle.JOINING
-                && !MemoryFit.evicts(situation.spec())
+                && !MemoryFit.evicts(situation.spec().resolved())
                 && situation
                         .shardOf(member)
                         .owner()

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * What the rules look at: the spec, the observed cluster, and what follows from comparing them. It is built in three steps, each
  * from finished values: {@link ObservedCluster}, {@link PodInputs}, and the shards.
  *
- * @param declaration the cluster as its user wrote it
- * @param spec what the cluster should be
+ * @param metadata the name and the annotations of the ValkeyCluster
+ * @param spec the spec in force
  * @param basis where the spec comes from
  * @param cluster members, and what their servers believe
  * @param inputs what new pods are made from, and which pods have it already
@@ -54,8 +54,8 @@ import java.util.stream.Stream;
  * @param busPorts which members their peers don't reach
  */
 public record Situation(
-        ClusterDeclaration declaration,
-        ClusterSpec spec,
+        ClusterMetadata metadata,
+        Spec spec,
         Basis basis,
         ObservedCluster cluster,
         PodInputs inputs,
@@ -107,8 +107,8 @@ public record Situation(
         boolean quorum = quorum(cluster, shards, misplaced);
         Set<NodeId> failedForMost = quorum ? View.failedForMost(cluster.views()) : Set.of();
         return new Situation(
-                declaration,
-                spec,
+                new ClusterMetadata(declaration),
+                new Spec(spec, declaration),
                 basis,
                 cluster,
                 inputs,
@@ -226,7 +226,7 @@ public record Situation(
         return serverConfigInPlace()
                 && kubernetes.credentialsStored()
                 && kubernetes.aclFile().isPresent()
-                && (spec.endpoint().tls().isEmpty()
+                && (spec.tls().isEmpty()
                         || cluster.access()
                                 .tls()
                                 .filter(AccessReport.Certificates::mounted)

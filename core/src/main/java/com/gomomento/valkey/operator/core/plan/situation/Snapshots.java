@@ -25,8 +25,7 @@ public final class Snapshots {
      * A backup without a store, or behind a restore, holds nothing up, because the update may be what the restore needs.
      */
     public static Optional<String> awaited(Situation situation) {
-        if (situation.declaration().details().backup().isEmpty()
-                || Filling.of(situation).isPresent()) {
+        if (situation.spec().backup().isEmpty() || Filling.of(situation).isPresent()) {
             return Optional.empty();
         }
         return situation.cluster().kubernetes().backups().backups().stream()
@@ -65,7 +64,7 @@ public final class Snapshots {
         if (mover.isPresent()) {
             return Set.copyOf(mover.get().sources());
         }
-        boolean asked = situation.declaration().details().backup().isPresent()
+        boolean asked = situation.spec().backup().isPresent()
                 && Filling.of(situation).isEmpty()
                 && situation.cluster().kubernetes().backups().current().isPresent()
                 // What the servers borrow for their snapshots may be the very room in a quota that the mover lacks.

@@ -95,7 +95,8 @@ public final class UnreachablePrimary {
                         .flatMap(Reachable::replication)
                         .filter(link -> link.up()
                                 || ServerConfig.standsForElection(
-                                        situation.spec(), link.downSeconds().orElse(Long.MAX_VALUE) - silentSeconds))
+                                        situation.spec().resolved(),
+                                        link.downSeconds().orElse(Long.MAX_VALUE) - silentSeconds))
                         .isPresent();
     }
 }

@@ -180,7 +180,7 @@ final class HarmfulMoves {
                 .map(millis ->
                         millis.matches("\\d{1,18}") ? Duration.ofMillis(Long.parseLong(millis)) : DEFAULT_TIMEOUT)
                 .reduce(
-                        ServerConfig.nodeTimeout(situation.spec()),
+                        ServerConfig.nodeTimeout(situation.spec().resolved()),
                         (one, other) -> one.compareTo(other) < 0 ? one : other);
     }
 }

@@ -209,9 +209,10 @@ public final class RebalanceRule implements Rule.Change {
         // A cache that evicts is always full, and a new shard fills up while slots still move to it. So these slots
         // need not fit, as long as the target gets no more slots than the source keeps.
         if (!fits(arrivingBytes, target)
-                && !((MemoryFit.evicts(situation.spec())
+                && !((MemoryFit.evicts(situation.spec().resolved())
                                 // Keys that don't expire stay, so they need as much room as before.
-                                || (MemoryFit.evictsWhatExpires(situation.spec()) && isAsBig(target, source)))
+                                || (MemoryFit.evictsWhatExpires(situation.spec().resolved())
+                                        && isAsBig(target, source)))
                         && to.slots().size() + move.slots().size() <= kept(from, move))) {
             draft.resharding().waitForPods();
             draft.because(

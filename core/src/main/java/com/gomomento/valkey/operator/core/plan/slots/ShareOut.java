@@ -41,7 +41,8 @@ record ShareOut(List<SlotMoves.Move> moves, SlotSizes sizes) {
                 .filter(moving -> moving.shards() == situation.spec().shards());
         SlotSizes sizes = known.map(Ledger.Moving::sizes).orElse(SlotSizes.UNKNOWN);
         // A server that evicts is full whatever slots it has, so its memory does not tell what they need.
-        boolean evicts = MemoryFit.evicts(situation.spec()) || MemoryFit.evictsWhatExpires(situation.spec());
+        boolean evicts = MemoryFit.evicts(situation.spec().resolved())
+                || MemoryFit.evictsWhatExpires(situation.spec().resolved());
         if (sizes.isEmpty() || evicts) {
             return new ShareOut(SlotMoves.plan(shares), SlotSizes.UNKNOWN);
         }

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.RolloutOrder;
 import com.gomomento.valkey.operator.core.directive.Syntax;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -40,7 +38,7 @@ public final class Advice {
             sentences.add(
                     "resources.memory is not set, so a Kubernetes node that runs out of memory evicts these pods first, with their data");
         }
-        if (ServerConfig.maxmemory(situation.spec()) == Long.MAX_VALUE && !allHaveLimits(situation)) {
+        if (ServerConfig.maxmemory(situation.spec().resolved()) == Long.MAX_VALUE && !allHaveLimits(situation)) {
             sentences.add(
                     "maxmemory is not set, so Valkey evicts no keys and autoscaling is suspended; set resources.memory or maxmemory");
         }
@@ -51,7 +49,7 @@ public final class Advice {
         situation.live().stream()
                 .filter(Member::hasVolume)
                 .flatMap(member -> member.version().stream())
-                .filter(runs -> LoadDirectives.duplicatesKeys(situation.spec(), runs))
+                .filter(runs -> LoadDirectives.duplicatesKeys(situation.spec().resolved(), runs))
                 .findFirst()
                 .ifPresent(runs -> sentences.add("Valkey " + runs
                         + " can't load a volume that has transactions or scripts; upgrade to 9.0.2 or newer"));
@@ -61,17 +59,11 @@ public final class Advice {
         server.directives().keySet().stream()
                 .filter(Syntax.OBSOLETE::contains)
                 .forEach(name -> sentences.add(name + " has no effect in Valkey"));
-        if (situation.declaration().requests().containsKey(Markers.UNDO_ADOPTION)) {
+        if (situation.metadata().annotation(Markers.UNDO_ADOPTION).isPresent()) {
             sentences.add(
                     "the adoption can be undone only if the cluster is not paused, no pod has been replaced, and the pods of v0.6 all answer and own all slots");
         }
-        RolloutOrder.fault(situation.declaration()).ifPresent(sentences::add);
-        String restart = situation.declaration().requests().get(ClusterDeclaration.RESTART);
-        if (restart != null && situation.declaration().restartAt().isEmpty()) {
-            sentences.add("annotation " + ClusterDeclaration.RESTART + " is '"
-                    + restart.substring(0, Math.min(64, restart.length()))
-                    + "', allowed is a time such as 2026-12-01T03:00:00Z");
-        }
+        sentences.addAll(situation.metadata().faults());
         return sentences.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ClusterStatus.Condition(

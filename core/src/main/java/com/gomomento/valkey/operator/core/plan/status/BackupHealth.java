@@ -8,10 +8,10 @@ import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.ClusterMetadata;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class BackupHealth {
                 .flatMap(status -> status.details().backup());
         if (before.isEmpty()
                 && view.backups().isEmpty()
-                && situation.declaration().details().backup().isEmpty()) {
+                && situation.spec().backup().isEmpty()) {
             return Optional.empty();
         }
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
@@ -58,8 +58,9 @@ final class BackupHealth {
 
     /** A time that has passed stays until its backup exists, or until another backup waits or runs in its place. */
     private static Optional<Instant> next(Optional<Instant> before, BackupView view, Situation situation, Draft draft) {
-        ClusterDeclaration cluster = situation.declaration();
-        return cluster.details()
+        ClusterMetadata cluster = situation.metadata();
+        return situation
+                .spec()
                 .backup()
                 .flatMap(BackupSpec::schedule)
                 .filter(_ -> situation.hasBeenActive() && !draft.fill().isBootstrapping())
@@ -76,8 +77,7 @@ final class BackupHealth {
     static Optional<ClusterStatus.Condition> condition(Optional<BackupSummary> summary, Situation situation) {
         Optional<BackupView> view = situation.cluster().kubernetes().details().backups();
         return situation
-                .declaration()
-                .details()
+                .spec()
                 .backup()
                 .flatMap(spec -> spec.fault()
                         .or(() -> Optional.of(BackupView.UNREADABLE).filter(_ -> view.isEmpty()))
@@ -95,8 +95,7 @@ final class BackupHealth {
     private static Optional<String> failed(Situation situation) {
         return DataHistory.backups(situation)
                 .filter(backup -> !backup.isUnfinished()
-                        && backup.clusterRef()
-                                .equals(situation.declaration().key().name()))
+                        && backup.clusterRef().equals(situation.metadata().key().name()))
                 .max(Comparator.comparing(Backup::createdAt))
                 .filter(backup -> backup.status().state() == BackupStatus.State.FAILED)
                 .map(backup -> "ValkeyBackup " + backup.name() + " has failed: "

@@ -139,21 +139,17 @@ final class ClusterDiagnosis {
     }
 
     private static void tellClosedPort(Situation situation, Draft draft) {
-        situation
-                .busPorts()
-                .worst()
-                .filter(_ -> !situation.declaration().paused())
-                .ifPresent(closed -> {
-                    ValkeyAction.Peer peer = closed.member().asPeer();
-                    draft.because(
-                            Reason.Kind.BLOCKED,
-                            "port " + ServerConfig.BUS_PORT + " of " + peer.name() + " at " + peer.ip()
-                                    + " can't be reached from "
-                                    + (closed.by().size() == 1
-                                            ? closed.by().getFirst().name()
-                                            : closed.by().size() + " pods")
-                                    + ", which a NetworkPolicy or a firewall may cause");
-                });
+        situation.busPorts().worst().filter(_ -> !situation.spec().paused()).ifPresent(closed -> {
+            ValkeyAction.Peer peer = closed.member().asPeer();
+            draft.because(
+                    Reason.Kind.BLOCKED,
+                    "port " + ServerConfig.BUS_PORT + " of " + peer.name() + " at " + peer.ip()
+                            + " can't be reached from "
+                            + (closed.by().size() == 1
+                                    ? closed.by().getFirst().name()
+                                    : closed.by().size() + " pods")
+                            + ", which a NetworkPolicy or a firewall may cause");
+        });
     }
 
     private static void tellUnserved(Situation situation, Draft draft) {
@@ -181,7 +177,7 @@ final class ClusterDiagnosis {
                     .collect(Collectors.joining(", "));
             draft.because(
                     Reason.Kind.UNSERVED,
-                    situation.spec().reach().isStandalone()
+                    situation.spec().isStandalone()
                             ? "no primary serves clients"
                             : "no primary serves " + (SlotSet.COUNT - served) + " slots"
                                     + (ownerless.isEmpty() ? "" : " of shard " + ownerless));

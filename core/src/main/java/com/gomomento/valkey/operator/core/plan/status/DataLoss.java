@@ -29,11 +29,7 @@ final class DataLoss {
             return Optional.empty();
         }
         String acknowledged = ACKNOWLEDGE + "="
-                + situation
-                        .declaration()
-                        .requests()
-                        .getOrDefault(ACKNOWLEDGE, "")
-                        .strip();
+                + situation.metadata().annotation(ACKNOWLEDGE).orElse("").strip();
         Optional<String> told = situation
                 .cluster()
                 .published()
@@ -43,7 +39,7 @@ final class DataLoss {
         Optional<String> before =
                 told.map(message -> message.contains(HOW) ? message.substring(0, message.indexOf(HOW)) : message);
         Optional<String> all = loss(before, draft);
-        ClusterKey key = situation.declaration().key();
+        ClusterKey key = situation.metadata().key();
         return told.filter(message -> all.equals(before) && message.contains(HOW))
                 .or(() -> all.map(losses -> losses + HOW + key.namespace() + " valkeycluster/" + key.name() + " "
                         + ACKNOWLEDGE + "=" + situation.now().getEpochSecond()));

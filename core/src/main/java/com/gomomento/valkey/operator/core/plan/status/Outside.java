@@ -26,13 +26,12 @@ final class Outside {
         return standalone.or(() -> seen.service(ServiceName.EXTERNAL)
                 .flatMap(service -> situation
                         .spec()
-                        .reach()
                         .external()
                         .map(external -> of(
                                 external,
                                 service,
                                 seen.address(ServiceName.EXTERNAL),
-                                situation.spec().key()))));
+                                situation.metadata().key()))));
     }
 
     private static ExternalAddress of(

@@ -33,7 +33,7 @@ final class Passwords {
         if (sentences.isEmpty()) {
             return Optional.empty();
         }
-        String paused = situation.declaration().paused() ? "; no password ends while the cluster is paused" : "";
+        String paused = situation.spec().paused() ? "; no password ends while the cluster is paused" : "";
         return Optional.of(new ClusterStatus.Condition(
                 "OldPasswordValid", true, "GracePeriod", String.join("; ", first(sentences)) + paused));
     }
@@ -41,7 +41,7 @@ final class Passwords {
     /** Returns a sentence for each user that is of no use as it is declared, and for an exporter that servers refuse. */
     static List<String> advice(Situation situation) {
         boolean certificates =
-                situation.spec().endpoint().tls().filter(Tls::certificateUsers).isPresent();
+                situation.spec().tls().filter(Tls::certificateUsers).isPresent();
         List<String> sentences = new ArrayList<>(first(situation.spec().acl().stream()
                 .flatMap(user -> advice(user, certificates).stream())
                 .toList()));

@@ -72,8 +72,8 @@ final class StatusMessage {
     private static Optional<String> creation(Situation situation, ClusterState state) {
         int wanted = situation.spec().members();
         return state != ClusterState.CREATING
-                        || situation.declaration().paused()
-                        || situation.declaration().deleting()
+                        || situation.spec().paused()
+                        || situation.metadata().deleting()
                 ? Optional.empty()
                 : Optional.of("creating the cluster, "
                         + Math.min(wanted, situation.live().size()) + " of " + Count.of(wanted, "pod") + " running");

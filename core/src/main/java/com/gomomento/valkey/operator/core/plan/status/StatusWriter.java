@@ -2,10 +2,8 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
-import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,14 +52,15 @@ public final class StatusWriter {
         return new ClusterStatus(
                 state,
                 message,
-                situation.declaration().generation(),
+                situation.metadata().generation(),
                 conditions(
                         state,
                         !situation.hasBeenActive() && !allServed(situation),
                         message,
                         DataLoss.of(situation, draft),
                         situation.deaths().memoryKills().message(),
-                        SizeConditions.loweredMaxmemory(situation).or(() -> MemoryRisk.warning(situation.spec())),
+                        SizeConditions.loweredMaxmemory(situation)
+                                .or(() -> MemoryRisk.warning(situation.spec().resolved())),
                         Stream.concat(
                                         Stream.of(
                                                         CertificateExpiry.of(situation),
@@ -81,7 +79,11 @@ public final class StatusWriter {
                 situation.spec().members(),
                 situation.missing().servedInAll().size(),
                 Optional.of(version(situation)),
-                situation.spec().endpoint().clientHost(situation.spec().key()) + ":" + ServerConfig.CLIENT_PORT,
+                situation
+                                .spec()
+                                .resolved()
+                                .endpoint()
+                                .clientHost(situation.metadata().key()) + ":" + ServerConfig.CLIENT_PORT,
                 StatusDetails.NONE
                         .withExternal(Outside.of(situation))
                         .withCertificate(CertificateExpiry.validity(situation))
@@ -103,83 +105,6 @@ public final class StatusWriter {
                 .map(ServerVersion::toString)
                 .or(() -> situation.cluster().published().flatMap(ClusterStatus::version))
                 .orElseGet(() -> situation.spec().server().version().toString());
-    }
-
-    /**
-     * Returns the status of a cluster without any known usable spec. Everything published stays, except for the state, the
-     * message and which nodes are ready. Lost members can't be replaced, because nothing says what to make them from. So the
-     * message names them.
-     */
-    public static ClusterStatus unresolved(
-            ClusterDeclaration declaration,
-            Optional<ClusterStatus> published,
-            SortedMap<NodeName, PodView> pods,
-            String unusable) {
-        List<ClusterStatus.Node> nodes = published.map(ClusterStatus::nodes).orElse(List.of()).stream()
-                .map(node -> new ClusterStatus.Node(
-                        node.name(),
-                        node.shard(),
-                        node.role(),
-                        node.lifecycle(),
-                        node.ready()
-                                && Optional.ofNullable(pods.get(node.name()))
-                                        .filter(PodView::ready)
-                                        .isPresent(),
-                        node.slots()))
-                .toList();
-        String lost = nodes.stream()
-                .map(ClusterStatus.Node::name)
-                .filter(name -> !pods.containsKey(name) || pods.get(name).finished())
-                .map(NodeName::value)
-                .collect(Collectors.joining(", "));
-        String problem =
-                lost.isEmpty() ? unusable : unusable + "; until then these lost pods are not replaced: " + lost;
-        boolean down =
-                declaration.formedAt().isPresent() && pods.values().stream().noneMatch(PodView::ready);
-        return invalid(declaration, published, nodes, down ? "no primary serves clients; " + problem : problem);
-    }
-
-    /**
-     * Returns the status of a cluster with a member that can't be read. What was published about members stays, and none is
-     * replaced.
-     */
-    public static ClusterStatus halted(
-            ClusterDeclaration declaration, Optional<ClusterStatus> published, String unreadable) {
-        return invalid(
-                declaration,
-                published,
-                published.map(ClusterStatus::nodes).orElse(List.of()),
-                unreadable + "; until that is corrected, the operator changes and repairs nothing in this cluster");
-    }
-
-    private static ClusterStatus invalid(
-            ClusterDeclaration declaration,
-            Optional<ClusterStatus> published,
-            List<ClusterStatus.Node> nodes,
-            String problem) {
-        String endpoint =
-                declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
-        boolean creating = published.filter(ClusterStatus::creating).isPresent();
-        return new ClusterStatus(
-                ClusterState.INVALID,
-                problem,
-                declaration.generation(),
-                conditions(
-                        ClusterState.INVALID,
-                        creating,
-                        problem,
-                        published.flatMap(ClusterStatus::loss),
-                        published.flatMap(ClusterStatus::memoryKills),
-                        Optional.empty(),
-                        CertificateExpiry.of(published).stream().toList()),
-                published.map(ClusterStatus::shards).orElse(0),
-                nodes,
-                (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),
-                declaration.shards() * (1 + declaration.replicasPerShard()),
-                published.map(ClusterStatus::slotsAssigned).orElse(0),
-                published.flatMap(ClusterStatus::version),
-                published.map(ClusterStatus::endpoint).orElse(endpoint),
-                published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
     }
 
     private static ClusterState state(Situation situation, Draft draft) {
@@ -245,7 +170,7 @@ public final class StatusWriter {
                                         == Lifecycle.JOINING);
     }
 
-    private static List<Condition> conditions(
+    static List<Condition> conditions(
             ClusterState state,
             boolean creating,
             String message,

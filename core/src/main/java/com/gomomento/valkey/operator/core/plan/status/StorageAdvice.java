@@ -41,7 +41,7 @@ final class StorageAdvice {
     private static Stream<Volume> with(VolumeView.Drawback drawback, Situation situation) {
         Map<String, VolumeView.Drawback> all =
                 situation.cluster().kubernetes().volumes().drawbacks();
-        return situation.declaration().details().storage().stream()
+        return situation.spec().storage().stream()
                 .flatMap(storage -> situation.cluster().volumes().own().stream()
                         .filter(volume -> all.get(volume.name()) == drawback)
                         .filter(volume -> storage.className().isEmpty()

@@ -48,9 +48,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
             wanted.entrySet()
                     .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
             wanted.keySet().removeAll(situation.spec().server().directives().keySet());
-            if (member.appendOnlyFile().isEmpty()
-                    && situation.declaration().details().storage().isPresent()
-                    && isSettled(member)) {
+            if (member.appendOnlyFile().isEmpty() && situation.spec().storage().isPresent() && isSettled(member)) {
                 // Somebody has turned it off by hand, and the volume grows older without a sign.
                 wanted.put("appendonly", "yes");
             }
@@ -85,7 +83,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
 
     /** Returns the setting of the spec. While volumes are being removed, the spec has none. */
     static Storage.Fsync fsync(Situation situation) {
-        return situation.declaration().details().storage().map(Storage::fsync).orElse(Storage.Fsync.EVERY_SECOND);
+        return situation.spec().storage().map(Storage::fsync).orElse(Storage.Fsync.EVERY_SECOND);
     }
 
     /** Returns from which size the file is rewritten. If no operator opens the gate, half of the volume is the limit, because a full one is worse. */

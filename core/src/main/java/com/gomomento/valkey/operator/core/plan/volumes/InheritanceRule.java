@@ -39,8 +39,7 @@ public final class InheritanceRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         Volumes volumes = situation.cluster().volumes();
-        if (volumes.areInherited()
-                && situation.declaration().details().bootstrap().isPresent()) {
+        if (volumes.areInherited() && situation.spec().bootstrap().isPresent()) {
             draft.advise(
                     "spec.bootstrap was not used, because the cluster has started from the volumes of a deleted one; remove the field, or delete the cluster and its PersistentVolumeClaims and create it again");
         }
@@ -66,7 +65,7 @@ public final class InheritanceRule implements Rule.Repair {
         boolean blank = situation.members().isEmpty()
                 && Filling.of(situation).isEmpty()
                 && volumes.own().stream().allMatch(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY));
-        if (!blank || situation.declaration().details().storage().isEmpty()) {
+        if (!blank || situation.spec().storage().isEmpty()) {
             draft.advise("a deleted cluster of this name has left PersistentVolumeClaim " + named(left)
                     + ", which this cluster does not use; delete what you no longer need");
             return;
@@ -107,10 +106,10 @@ public final class InheritanceRule implements Rule.Repair {
                 "taking over " + Count.of(left.size(), "volume") + " of a deleted cluster of this name");
         for (Volume volume : left) {
             SortedMap<String, String> notes = new TreeMap<>(Map.of(
-                    VolumeNotes.CLUSTER, situation.declaration().uid(), VolumeNotes.LEFT_BY, formerCluster(volume)));
+                    VolumeNotes.CLUSTER, situation.metadata().uid(), VolumeNotes.LEFT_BY, formerCluster(volume)));
             // The cluster that the volume names as its former one must not be forgotten.
             if (VolumeNotes.has(volume, VolumeNotes.LEFT_BY)) {
-                String name = situation.declaration().key().name();
+                String name = situation.metadata().key().name();
                 notes.put(VolumeNotes.ANCESTRY, DataHistory.before(volume, name).text());
             }
             draft.act(new VolumeAction.Mark(volume, notes, false));
@@ -130,7 +129,7 @@ public final class InheritanceRule implements Rule.Repair {
                     + " deleted clusters of this name have left PersistentVolumeClaims, which differ in the annotation "
                     + VolumeNotes.CLUSTER + "; delete all but those of one cluster");
         }
-        String mode = situation.declaration().reach().mode().name();
+        String mode = situation.spec().mode().name();
         return left.stream()
                         .allMatch(volume ->
                                 VolumeNotes.text(volume, VolumeNotes.MODE).equals(mode))

@@ -154,7 +154,7 @@ final class LastPod {
 
     /** The note names an image. Without a seal, the right to annotate a claim would be enough to have any image run. */
     private static String seal(String text, SecretText password, Situation situation) {
-        return Fingerprint.of(text, situation.declaration().uid(), password.reveal())
+        return Fingerprint.of(text, situation.metadata().uid(), password.reveal())
                 .hex();
     }
 

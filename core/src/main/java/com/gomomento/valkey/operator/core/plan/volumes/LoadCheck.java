@@ -57,8 +57,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** True if the user lets the shard start from this volume although data is lost by that. */
     static boolean isAccepted(Volume volume, Situation situation) {
-        return Skips.names(situation.declaration().requests().getOrDefault(ACCEPT, ""))
-                .contains(volume.name());
+        return Skips.names(situation.metadata().annotation(ACCEPT).orElse("")).contains(volume.name());
     }
 
     /** True if the last server of the shard has ended at a command of its file. */
@@ -80,7 +79,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** Returns the command that accepts a partial load. */
     private String offer(String price) {
-        return Skips.offer(price, situation.declaration().key(), ACCEPT, volume.name());
+        return Skips.offer(price, situation.metadata().key(), ACCEPT, volume.name());
     }
 
     /** True if the server has skipped commands without the user's word, as one that an earlier release has started does. */
@@ -139,7 +138,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** A running cluster whose servers may evict any key does so whenever it shrinks. That is no reason to keep it down. */
     private boolean wouldEvict(Member member, Reachable server) {
-        ClusterSpec spec = situation.spec().withDirectives(users(member));
+        ClusterSpec spec = situation.spec().resolved().withDirectives(users(member));
         long room = room(member, server);
         return room > 0
                 && server.memory().usedBytes() > room + room / 100 * TOLERANCE_PERCENT

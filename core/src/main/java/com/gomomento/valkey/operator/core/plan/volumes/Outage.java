@@ -188,7 +188,7 @@ record Outage(
             return false;
         }
         return member.vitality() == Member.Vitality.STARTING
-                || (situation.spec().reach().isStandalone()
+                || (situation.spec().isStandalone()
                         && member.live()
                         && !member.ownsSlots()
                         && member.follows().isEmpty());

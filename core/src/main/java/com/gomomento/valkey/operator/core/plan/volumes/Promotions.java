@@ -54,7 +54,7 @@ final class Promotions {
         if (!best.isOfPrimary()) {
             return true;
         }
-        if (situation.spec().reach().isStandalone()) {
+        if (situation.spec().isStandalone()) {
             Optional<Term> routed = LastRoute.term(situation);
             if (routed.isPresent()) {
                 return !routed.get()
@@ -67,7 +67,7 @@ final class Promotions {
             return true;
         }
         // A damaged volume's own nodes.conf says that its server was not promoted.
-        return !situation.spec().reach().isStandalone() && unread.nodes().isEmpty() && mayHaveElected(best);
+        return !situation.spec().isStandalone() && unread.nodes().isEmpty() && mayHaveElected(best);
     }
 
     /**

@@ -49,7 +49,7 @@ public final class RecoveryRule implements Rule.Repair {
                 || (volumes.own().isEmpty() && volumes.readers().isEmpty())) {
             return;
         }
-        Skips skips = new Skips(situation.declaration());
+        Skips skips = new Skips(situation);
         List<Outage> outages = Outage.all(situation, skips);
         Promotions promotions = new Promotions(situation, outages);
         Readers.keepFor(

@@ -80,7 +80,7 @@ final class Rejoin {
             draft.because(Reason.Kind.UNSERVED, words, obstacle);
             if (obstacle.isEmpty() && !SmallerSide.mustWait(situation, draft)) {
                 draft.act(
-                        situation.spec().reach().isStandalone()
+                        situation.spec().isStandalone()
                                 ? new ValkeyAction.ClaimSlots(
                                         member.name(),
                                         answer.id(),
@@ -143,7 +143,7 @@ final class Rejoin {
         if (member.record().status().podUid().isEmpty()) {
             return Optional.of("its ValkeyNode names its pod");
         }
-        if (situation.spec().reach().isStandalone() && situation.complete()) {
+        if (situation.spec().isStandalone() && situation.complete()) {
             return Optional.of("the old primary is known to have stopped");
         }
         return outage.unheard(situation)

@@ -45,7 +45,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (volumes.own().isEmpty() || draft.volumes().recovers()) {
             return;
         }
-        Skips skips = new Skips(situation.declaration());
+        Skips skips = new Skips(situation);
         SortedMap<ShardId, List<Volume>> unused = new TreeMap<>();
         for (Volume volume : volumes.own()) {
             if (volume.terminating()
@@ -76,7 +76,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                 && VolumeNotes.has(volume, VolumeNotes.CLUSTER)
                 && !VolumeNotes.has(volume, VolumeNotes.POSITION)
                 && !VolumeNotes.text(volume, VolumeNotes.CLUSTER)
-                        .equals(situation.declaration().uid());
+                        .equals(situation.metadata().uid());
     }
 
     private static void retire(Shard shard, List<Volume> unused, Situation situation, Draft draft) {
@@ -113,7 +113,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         return shard.wanted()
                 && shard.owner().isPresent()
                 && situation.spec().replicasPerShard() > 0
-                && situation.declaration().details().storage().isPresent()
+                && situation.spec().storage().isPresent()
                 && shard.live().stream()
                         .noneMatch(member -> member.inSync() && member.hasVolume() && !member.awaitsDisk())
                 && shard.standing().stream().noneMatch(situation::blocked);
@@ -140,7 +140,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         boolean onDisk = owner.isOnDisk()
                 || (!owner.hasVolume()
                         && (!hadData
-                                || situation.declaration().details().storage().isEmpty()
+                                || situation.spec().storage().isEmpty()
                                 || shard.live().stream().anyMatch(member -> member.inSync() && member.isOnDisk())));
         return onDisk ? Optional.empty() : Optional.of(owner.name() + " has written its append-only file");
     }

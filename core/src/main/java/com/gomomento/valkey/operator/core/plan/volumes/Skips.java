@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
@@ -23,9 +23,9 @@ final class Skips {
     private final String value;
     private final SortedSet<String> names;
 
-    Skips(ClusterDeclaration declaration) {
-        cluster = declaration.key();
-        value = declaration.requests().getOrDefault(ANNOTATION, "");
+    Skips(Situation situation) {
+        cluster = situation.metadata().key();
+        value = situation.metadata().annotation(ANNOTATION).orElse("");
         names = names(value);
     }
 

@@ -28,7 +28,7 @@ final class StartPlacement {
 
     /** Returns the placement of the spec. If the volume's last pod had another, both are allowed, and a rolling update moves the shard later. */
     static Placement of(Volume volume, Situation situation) {
-        ClusterSpec spec = situation.spec();
+        ClusterSpec spec = situation.spec().resolved();
         return LastPod.placement(volume, situation)
                 .filter(last -> volume.bound()
                         && !ServerConfig.template(spec.withPlacement(last)).equals(ServerConfig.template(spec)))

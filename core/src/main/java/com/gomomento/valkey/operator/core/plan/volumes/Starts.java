@@ -64,7 +64,7 @@ final class Starts {
     private final long epochBase;
 
     Starts(Situation situation, List<Outage> outages) {
-        standalone = situation.spec().reach().isStandalone();
+        standalone = situation.spec().isStandalone();
         fill = Filling.of(situation);
         situation.members().values().forEach(member -> member.nodeId().ifPresent(id -> shards.put(id, member.shard())));
         situation.shards().values().forEach(shard -> addRunning(shard, situation));

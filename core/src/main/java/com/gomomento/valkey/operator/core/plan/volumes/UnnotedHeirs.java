@@ -27,7 +27,7 @@ final class UnnotedHeirs {
     /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
     static Candidate orElse(Candidate best, List<Candidate> candidates, Skips skips, Situation situation) {
         // The EndpointSlice knows better, unless it has gone with an earlier cluster.
-        if (situation.spec().reach().isStandalone() && LastRoute.term(situation).isPresent()) {
+        if (situation.spec().isStandalone() && LastRoute.term(situation).isPresent()) {
             return best;
         }
         return candidates.stream()

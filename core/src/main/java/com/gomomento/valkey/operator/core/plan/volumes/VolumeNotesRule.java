@@ -52,8 +52,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             notes.putAll(draft.volumes().notes(volume));
             notes.entrySet().removeIf(note -> note.getValue().equals(VolumeNotes.text(volume, note.getKey())));
             boolean owned = situation
-                    .declaration()
-                    .details()
+                    .spec()
                     .storage()
                     .map(storage -> storage.whenDeleted() == Storage.WhenDeleted.DELETE
                             || (volume.owner().isPresent() && Filling.isNew(situation)))
@@ -110,7 +109,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         notes.put(StartSpec.FAILED, "");
         notes.put(StartRoom.MADE, "");
         notes.put(BLANK, "");
-        notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation.declaration()).outlived(volume));
+        notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation).outlived(volume));
         notes.put(
                 VolumeNotes.STANDING,
                 (mayTakeOver(member, situation, draft) ? Standing.HEIR : Standing.CURRENT).name());

@@ -38,7 +38,7 @@ public final class VolumeSizeRule implements Rule.Change {
         if (small.isEmpty()) {
             return;
         }
-        Storage storage = situation.declaration().details().storage().orElseThrow();
+        Storage storage = situation.spec().storage().orElseThrow();
         small.stream()
                 .filter(volume -> volume.requestedBytes() < storage.bytes())
                 .forEach(volume -> draft.actQuietly(new VolumeAction.Grow(volume, storage.size(), situation.now())));

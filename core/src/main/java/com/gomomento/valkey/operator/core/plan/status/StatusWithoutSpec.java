@@ -1,0 +1,96 @@
+package com.gomomento.valkey.operator.core.plan.status;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Writes the status of a step that has no spec in force, and so runs no rule. It takes what it must from the written spec. */
+public final class StatusWithoutSpec {
+
+    private StatusWithoutSpec() {}
+
+    /**
+     * Returns the status of a cluster without any known usable spec. Everything published stays, except for the state, the
+     * message and which nodes are ready. Lost members can't be replaced, because nothing says what to make them from. So the
+     * message names them.
+     */
+    public static ClusterStatus unresolved(
+            ClusterDeclaration declaration,
+            Optional<ClusterStatus> published,
+            SortedMap<NodeName, PodView> pods,
+            String unusable) {
+        List<ClusterStatus.Node> nodes = published.map(ClusterStatus::nodes).orElse(List.of()).stream()
+                .map(node -> new ClusterStatus.Node(
+                        node.name(),
+                        node.shard(),
+                        node.role(),
+                        node.lifecycle(),
+                        node.ready()
+                                && Optional.ofNullable(pods.get(node.name()))
+                                        .filter(PodView::ready)
+                                        .isPresent(),
+                        node.slots()))
+                .toList();
+        String lost = nodes.stream()
+                .map(ClusterStatus.Node::name)
+                .filter(name -> !pods.containsKey(name) || pods.get(name).finished())
+                .map(NodeName::value)
+                .collect(Collectors.joining(", "));
+        String problem =
+                lost.isEmpty() ? unusable : unusable + "; until then these lost pods are not replaced: " + lost;
+        boolean down =
+                declaration.formedAt().isPresent() && pods.values().stream().noneMatch(PodView::ready);
+        return invalid(declaration, published, nodes, down ? "no primary serves clients; " + problem : problem);
+    }
+
+    /**
+     * Returns the status of a cluster with a member that can't be read. What was published about members stays, and none is
+     * replaced.
+     */
+    public static ClusterStatus halted(
+            ClusterDeclaration declaration, Optional<ClusterStatus> published, String unreadable) {
+        return invalid(
+                declaration,
+                published,
+                published.map(ClusterStatus::nodes).orElse(List.of()),
+                unreadable + "; until that is corrected, the operator changes and repairs nothing in this cluster");
+    }
+
+    private static ClusterStatus invalid(
+            ClusterDeclaration declaration,
+            Optional<ClusterStatus> published,
+            List<ClusterStatus.Node> nodes,
+            String problem) {
+        String endpoint =
+                declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
+        boolean creating = published.filter(ClusterStatus::creating).isPresent();
+        return new ClusterStatus(
+                ClusterState.INVALID,
+                problem,
+                declaration.generation(),
+                StatusWriter.conditions(
+                        ClusterState.INVALID,
+                        creating,
+                        problem,
+                        published.flatMap(ClusterStatus::loss),
+                        published.flatMap(ClusterStatus::memoryKills),
+                        Optional.empty(),
+                        CertificateExpiry.of(published).stream().toList()),
+                published.map(ClusterStatus::shards).orElse(0),
+                nodes,
+                (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),
+                declaration.shards() * (1 + declaration.replicasPerShard()),
+                published.map(ClusterStatus::slotsAssigned).orElse(0),
+                published.flatMap(ClusterStatus::version),
+                published.map(ClusterStatus::endpoint).orElse(endpoint),
+                published.map(ClusterStatus::details).orElse(StatusDetails.NONE));
+    }
+}

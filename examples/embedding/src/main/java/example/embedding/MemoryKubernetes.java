@@ -48,23 +48,16 @@ final class MemoryKubernetes implements KubernetesPort {
 
         PodView view() {
             boolean running = phase == PodView.Phase.RUNNING;
-            return new PodView(
-                    member.name(),
-                    uid,
-                    phase.name(),
-                    member.shard(),
-                    phase,
-                    running,
-                    Optional.empty(),
-                    Optional.of("machine-1"),
-                    running ? Optional.of(ip) : Optional.empty(),
-                    createdAt,
-                    Optional.of(member.template()),
-                    member.spec().server().image(),
-                    Optional.empty(),
-                    exit,
-                    labels,
-                    annotations);
+            return PodView.builder(member.name(), uid, phase.name(), member.shard(), phase, createdAt)
+                    .ready(running)
+                    .machine(Optional.of("machine-1"))
+                    .ip(running ? Optional.of(ip) : Optional.empty())
+                    .template(Optional.of(member.template()))
+                    .image(member.spec().server().image())
+                    .exit(exit)
+                    .labels(labels)
+                    .annotations(annotations)
+                    .build();
         }
     }
 

@@ -24,23 +24,8 @@ public final class Fixtures {
     private Fixtures() {}
 
     public static ClusterDeclaration declaration() {
-        return new ClusterDeclaration(
-                KEY,
-                "1f0c9a52-0000-4000-8000-000000000001",
-                1,
-                false,
-                Optional.empty(),
-                "production",
-                3,
-                1,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false);
+        return ClusterDeclaration.builder(KEY, "1f0c9a52-0000-4000-8000-000000000001", "production", 3, 1)
+                .build();
     }
 
     public static CreateMember member(Placement placement, Map<String, String> podAnnotations) {

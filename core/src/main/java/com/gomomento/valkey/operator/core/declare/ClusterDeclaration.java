@@ -87,7 +87,12 @@ public record ClusterDeclaration(
         podAnnotations = Check.sortedCopy(podAnnotations);
     }
 
-    /** Creates the declaration of a sharded cluster that only pods reach. */
+    /**
+     * Creates the declaration of a sharded cluster that only pods reach.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public ClusterDeclaration(
             ClusterKey key,
             String uid,
@@ -135,7 +140,12 @@ public record ClusterDeclaration(
                 DeclarationDetails.NONE);
     }
 
-    /** Creates a declaration without further annotations and fields for pods. */
+    /**
+     * Creates a declaration without further annotations and fields for pods.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public ClusterDeclaration(
             ClusterKey key,
             String uid,
@@ -180,7 +190,12 @@ public record ClusterDeclaration(
                 PodOptions.NONE);
     }
 
-    /** Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords. */
+    /**
+     * Creates a declaration in the usual DNS domain that asks for neither client certificates nor new passwords.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public ClusterDeclaration(
             ClusterKey key,
             String uid,
@@ -223,50 +238,45 @@ public record ClusterDeclaration(
     /** Creates a declaration of generation 1 with this configuration and size, and defaults for everything else. */
     public static ClusterDeclaration of(
             ClusterKey key, String uid, String configRef, int shards, int replicasPerShard) {
-        return new ClusterDeclaration(
-                key,
-                uid,
-                1,
-                false,
-                Optional.empty(),
-                configRef,
-                shards,
-                replicasPerShard,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Check.sortedCopy(Map.of()),
-                List.of(),
-                Check.sortedCopy(Map.of()),
-                false);
+        return builder(key, uid, configRef, shards, replicasPerShard).build();
+    }
+
+    /** Returns a builder that begins with what {@link #of} returns. */
+    public static ClusterDeclarationBuilder builder(
+            ClusterKey key, String uid, String configRef, int shards, int replicasPerShard) {
+        return new ClusterDeclarationBuilder(key, uid, configRef, shards, replicasPerShard);
+    }
+
+    /** Returns a builder that begins with this declaration. */
+    public ClusterDeclarationBuilder toBuilder() {
+        return new ClusterDeclarationBuilder(this);
     }
 
     /** Returns a copy with this {@code status.formedAt}. */
     public ClusterDeclaration withFormedAt(Instant at) {
-        return with(Optional.of(at), rotation, dnsDomain, requests, details);
+        return toBuilder().formedAt(Optional.of(at)).build();
     }
 
     /** Returns a copy with this value of the annotation {@code rotate-credentials}, and this DNS domain. */
     public ClusterDeclaration withSurroundings(String otherRotation, String otherDomain) {
-        return with(formedAt, otherRotation, otherDomain, requests, details);
+        return toBuilder().rotation(otherRotation).dnsDomain(otherDomain).build();
     }
 
     /** Returns a copy with those of these annotations that have the operator's prefix. */
     public ClusterDeclaration withRequests(Map<String, String> annotations) {
         SortedMap<String, String> ours = new TreeMap<>(annotations);
         ours.keySet().removeIf(name -> !name.startsWith(SpecResolver.RESERVED_PREFIX));
-        return with(formedAt, rotation, dnsDomain, ours, details);
+        return toBuilder().requests(ours).build();
     }
 
     /** Returns a copy with this mode and these Services. */
     public ClusterDeclaration withReach(Reach reach) {
-        return with(formedAt, rotation, dnsDomain, requests, details.withReach(reach));
+        return withDetails(details.withReach(reach));
     }
 
     /** Returns a copy with other further fields. */
     public ClusterDeclaration withDetails(DeclarationDetails other) {
-        return with(formedAt, rotation, dnsDomain, requests, other);
+        return toBuilder().details(other).build();
     }
 
     /** Returns the mode, and the Services that clients use. */
@@ -282,37 +292,6 @@ public record ClusterDeclaration(
     /** Returns the DNS name of the cluster's headless Service. */
     public String host() {
         return endpoint(Optional.empty()).host(key);
-    }
-
-    private ClusterDeclaration with(
-            Optional<Instant> formed,
-            String otherRotation,
-            String otherDomain,
-            SortedMap<String, String> otherRequests,
-            DeclarationDetails otherDetails) {
-        return new ClusterDeclaration(
-                key,
-                uid,
-                generation,
-                deleting,
-                formed,
-                configRef,
-                shards,
-                replicasPerShard,
-                acl,
-                tlsSecret,
-                zones,
-                zoneSpread,
-                nodeSelector,
-                tolerations,
-                podAnnotations,
-                paused,
-                tls,
-                otherRotation,
-                otherDomain,
-                otherRequests,
-                podOptions,
-                otherDetails);
     }
 
     /** Returns the time in the annotation {@link #RESTART}; empty without it, or if it is no RFC 3339 time. */

@@ -70,7 +70,12 @@ public record PodView(
         annotations = Check.sortedCopy(annotations);
     }
 
-    /** Creates a pod of which no further details are known. */
+    /**
+     * Creates a pod of which no further details are known.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public PodView(
             NodeName name,
             String uid,
@@ -114,7 +119,12 @@ public record PodView(
                 PodDetails.NONE);
     }
 
-    /** Creates a pod that tolerates no taint. */
+    /**
+     * Creates a pod that tolerates no taint.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public PodView(
             NodeName name,
             String uid,
@@ -156,7 +166,12 @@ public record PodView(
                 List.of());
     }
 
-    /** Creates a pod that can't be resized while it runs. */
+    /**
+     * Creates a pod that can't be resized while it runs.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public PodView(
             NodeName name,
             String uid,
@@ -196,7 +211,12 @@ public record PodView(
                 Optional.empty());
     }
 
-    /** Creates a pod that can't be resized while it runs, and without {@code unreadySince}. */
+    /**
+     * Creates a pod that can't be resized while it runs, and without {@code unreadySince}.
+     *
+     * @deprecated use {@link #builder}
+     */
+    @Deprecated
     public PodView(
             NodeName name,
             String uid,
@@ -233,6 +253,12 @@ public record PodView(
                 labels,
                 annotations,
                 Optional.empty());
+    }
+
+    /** Returns a builder for a pod that is not Ready, and of which nothing else is known. */
+    public static PodViewBuilder builder(
+            NodeName name, String uid, String version, ShardId shard, Phase phase, Instant createdAt) {
+        return new PodViewBuilder(name, uid, version, shard, phase, createdAt);
     }
 
     /** True if the pod's server has ended for good. {@code restartPolicy: Never} makes these phases final. */

@@ -114,7 +114,12 @@ public record Ledger(
         writes = Check.sortedCopy(writes);
     }
 
-    /** Creates a ledger without details. */
+    /**
+     * Creates a ledger without details.
+     *
+     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
+     */
+    @Deprecated
     public Ledger(
             String cluster,
             Optional<ClusterSpec> lastGood,
@@ -166,7 +171,12 @@ public record Ledger(
                 LedgerDetails.NONE);
     }
 
-    /** Creates a ledger that knows nothing of users and certificates. */
+    /**
+     * Creates a ledger that knows nothing of users and certificates.
+     *
+     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
+     */
+    @Deprecated
     public Ledger(
             String cluster,
             Optional<ClusterSpec> lastGood,
@@ -216,7 +226,12 @@ public record Ledger(
                 AccessLedger.EMPTY);
     }
 
-    /** Creates a ledger that knows neither what members used nor which slots were given up. */
+    /**
+     * Creates a ledger that knows neither what members used nor which slots were given up.
+     *
+     * @deprecated use {@link #toBuilder} of {@link #EMPTY}
+     */
+    @Deprecated
     public Ledger(
             String cluster,
             Optional<ClusterSpec> lastGood,
@@ -262,6 +277,11 @@ public record Ledger(
                 SlotSet.EMPTY);
     }
 
+    /** Returns a builder that begins with this ledger. */
+    public LedgerBuilder toBuilder() {
+        return new LedgerBuilder(this);
+    }
+
     /** True if something waits for a deadline or a next try, so that each step must make a plan. */
     public boolean preventsRest() {
         return !refusals.isEmpty() || !pending.isEmpty() || details.memories().preventRest();
@@ -274,7 +294,7 @@ public record Ledger(
         next.refusals = Check.sortedCopy(refused);
         next.pending = Check.sortedCopy(given);
         next.directives = Check.sortedCopy(answered);
-        return next.ledger();
+        return next.build();
     }
 
     /** Returns this ledger with what servers have just told of their slots. What was known before stays as it was. */
@@ -283,38 +303,22 @@ public record Ledger(
         next.moving = Optional.of(moving.filter(known -> known.shards() == shards)
                 .map(known -> new Moving(shards, known.slots(), known.sizes().or(told)))
                 .orElseGet(() -> new Moving(shards, 0, told)));
-        return next.ledger();
+        return next.build();
     }
 
     /** Returns this ledger with what servers have just told of their users and certificates. */
     public Ledger withAccess(AccessLedger told) {
         LedgerBuilder next = new LedgerBuilder(this);
         next.access = told;
-        return next.ledger();
+        return next.build();
     }
 
     /** Returns a ledger with nothing but the last usable spec. */
     private static Ledger knowing(String cluster, Optional<ClusterSpec> lastGood) {
-        return new Ledger(
-                cluster,
-                lastGood,
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                Instant.EPOCH,
-                new TreeMap<>(),
-                Instant.EPOCH);
+        LedgerBuilder next = new LedgerBuilder();
+        next.cluster = cluster;
+        next.lastGood = lastGood;
+        return next.build();
     }
 
     /** Returns this ledger after a step that did nothing but report. */
@@ -322,7 +326,7 @@ public record Ledger(
         LedgerBuilder next = new LedgerBuilder(this);
         next.said = told;
         next.nextHeartbeat = heartbeat;
-        return next.ledger();
+        return next.build();
     }
 
     /**

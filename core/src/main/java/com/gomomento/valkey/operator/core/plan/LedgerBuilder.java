@@ -8,36 +8,42 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Builds a ledger, beginning with a copy of another one. */
-final class LedgerBuilder {
+/**
+ * Builds a {@link Ledger} from a copy of another. A simulation can so begin with what an operator has seen earlier. Each method sets the
+ * component of its name. Not shared between threads.
+ */
+public final class LedgerBuilder {
 
-    String cluster;
-    Optional<ClusterSpec> lastGood;
-    SortedMap<String, Ledger.Refusal> refusals;
-    SortedMap<String, Instant> pending;
-    SortedMap<NodeName, Ledger.End> endings;
-    SortedMap<NodeName, Instant> silentSince;
-    SortedMap<NodeName, Instant> hungSince;
-    SortedMap<NodeName, Instant> unreachedSince;
-    SortedMap<NodeId, Instant> missedSince;
-    SortedMap<ShardId, Ledger.Crashes> crashes;
-    Optional<Instant> unsettledSince;
-    Optional<Ledger.Moving> moving;
-    SortedMap<String, Ledger.Setback> setbacks;
-    SortedMap<NodeName, Ledger.DirectivesAnswer> directives;
-    Optional<Ledger.Doubt> doubt;
-    Optional<Ledger.Disowned> disowned;
-    Instant wordedAt;
-    SortedMap<String, String> said;
-    Instant nextHeartbeat;
-    SortedMap<NodeName, MemoryUse> memory;
-    SortedMap<NodeName, Ledger.Writes> writes;
-    SlotSet givenUp;
-    AccessLedger access;
-    LedgerDetails details;
+    String cluster = "";
+    Optional<ClusterSpec> lastGood = Optional.empty();
+    SortedMap<String, Ledger.Refusal> refusals = Collections.emptySortedMap();
+    SortedMap<String, Instant> pending = Collections.emptySortedMap();
+    SortedMap<NodeName, Ledger.End> endings = Collections.emptySortedMap();
+    SortedMap<NodeName, Instant> silentSince = Collections.emptySortedMap();
+    SortedMap<NodeName, Instant> hungSince = Collections.emptySortedMap();
+    SortedMap<NodeName, Instant> unreachedSince = Collections.emptySortedMap();
+    SortedMap<NodeId, Instant> missedSince = Collections.emptySortedMap();
+    SortedMap<ShardId, Ledger.Crashes> crashes = Collections.emptySortedMap();
+    Optional<Instant> unsettledSince = Optional.empty();
+    Optional<Ledger.Moving> moving = Optional.empty();
+    SortedMap<String, Ledger.Setback> setbacks = Collections.emptySortedMap();
+    SortedMap<NodeName, Ledger.DirectivesAnswer> directives = Collections.emptySortedMap();
+    Optional<Ledger.Doubt> doubt = Optional.empty();
+    Optional<Ledger.Disowned> disowned = Optional.empty();
+    Instant wordedAt = Instant.EPOCH;
+    SortedMap<String, String> said = Collections.emptySortedMap();
+    Instant nextHeartbeat = Instant.EPOCH;
+    SortedMap<NodeName, MemoryUse> memory = Collections.emptySortedMap();
+    SortedMap<NodeName, Ledger.Writes> writes = Collections.emptySortedMap();
+    SlotSet givenUp = SlotSet.EMPTY;
+    AccessLedger access = AccessLedger.EMPTY;
+    LedgerDetails details = LedgerDetails.NONE;
+
+    LedgerBuilder() {}
 
     LedgerBuilder(Ledger from) {
         this.cluster = from.cluster();
@@ -66,7 +72,32 @@ final class LedgerBuilder {
         this.details = from.details();
     }
 
-    Ledger ledger() {
+    public LedgerBuilder endings(SortedMap<NodeName, Ledger.End> value) {
+        endings = value;
+        return this;
+    }
+
+    public LedgerBuilder silentSince(SortedMap<NodeName, Instant> value) {
+        silentSince = value;
+        return this;
+    }
+
+    public LedgerBuilder hungSince(SortedMap<NodeName, Instant> value) {
+        hungSince = value;
+        return this;
+    }
+
+    public LedgerBuilder missedSince(SortedMap<NodeId, Instant> value) {
+        missedSince = value;
+        return this;
+    }
+
+    public LedgerBuilder disowned(Optional<Ledger.Disowned> value) {
+        disowned = value;
+        return this;
+    }
+
+    public Ledger build() {
         return new Ledger(
                 cluster,
                 lastGood,

@@ -84,7 +84,7 @@ final class NextLedger {
                 .plus(draft.givenUp())
                 .minus(situation.cluster().servedSlots());
         next.details = new LedgerDetails(EpochLead.next(situation, draft.actions()), memories(situation, draft));
-        return next.ledger();
+        return next.build();
     }
 
     private static Optional<Ledger.Moving> moving(Situation situation, Draft draft) {

@@ -84,23 +84,16 @@ final class Declarations {
     }
 
     ClusterDeclaration declaration() {
-        return new ClusterDeclaration(
-                        new ClusterKey("shop", name),
-                        "1f0c",
-                        7,
-                        false,
-                        Optional.empty(),
-                        configRef,
-                        shards,
-                        replicasPerShard,
-                        acl,
-                        tlsSecret,
-                        zones,
-                        zoneSpread,
-                        nodeSelector,
-                        tolerations,
-                        podAnnotations,
-                        false)
+        return ClusterDeclaration.builder(new ClusterKey("shop", name), "1f0c", configRef, shards, replicasPerShard)
+                .generation(7)
+                .acl(acl)
+                .tlsSecret(tlsSecret)
+                .zones(zones)
+                .zoneSpread(zoneSpread)
+                .nodeSelector(nodeSelector)
+                .tolerations(tolerations)
+                .podAnnotations(podAnnotations)
+                .build()
                 .withReach(reach);
     }
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -258,23 +257,9 @@ class PlannerTest {
     @Test
     void aProgramWithoutTlsRefusesItRatherThanRunInPlainText() {
         Scene.Input input = Scene.of(1, 0).input();
-        ClusterDeclaration secured = new ClusterDeclaration(
-                Scene.KEY,
-                "uid-1",
-                1,
-                false,
-                Optional.empty(),
-                "config",
-                1,
-                0,
-                List.of(),
-                Optional.of("tls"),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false);
+        ClusterDeclaration secured = ClusterDeclaration.builder(Scene.KEY, "uid-1", "config", 1, 0)
+                .tlsSecret(Optional.of("tls"))
+                .build();
         Plan plan = Planner.plan(
                 secured, input.resolution(), input.observation(), input.published(), input.ledger(), input.now());
         assertThat(plan.actions()).isEmpty();

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Placement;
-import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -22,7 +20,6 @@ import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** An operator that starts while the wish is unusable, and finds the wish before it in the pods. */
@@ -76,29 +73,11 @@ class SpecFromPodsTest {
     /** The user has asked for client certificates, which is refused, and the operator has started anew since. */
     @Test
     void aNewServerAsksForNoCertificateThatItsPeersLack() {
-        ClusterDeclaration asking = new ClusterDeclaration(
-                Scene.KEY,
-                scene.uid,
-                1,
-                false,
-                Optional.of(Scene.NOW),
-                "config",
-                1,
-                1,
-                List.of(),
-                Optional.of("tls"),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false,
-                new Tls(Tls.ClientAuth.REQUIRED, false),
-                "",
-                "cluster.local",
-                new TreeMap<>(),
-                PodOptions.NONE,
-                DeclarationDetails.NONE);
+        ClusterDeclaration asking = ClusterDeclaration.builder(Scene.KEY, scene.uid, "config", 1, 1)
+                .formedAt(Optional.of(Scene.NOW))
+                .tlsSecret(Optional.of("tls"))
+                .tls(new Tls(Tls.ClientAuth.REQUIRED, false))
+                .build();
         Observation seen = scene.observation();
         for (boolean serverOnly : List.of(true, false)) {
             AccessReport.Certificates files = new AccessReport.Certificates(

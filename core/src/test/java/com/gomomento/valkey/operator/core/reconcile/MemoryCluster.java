@@ -91,23 +91,12 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
     }
 
     public ClusterDeclaration declaration() {
-        return new ClusterDeclaration(
-                        Scene.KEY,
-                        scene.uid,
-                        1,
-                        false,
-                        Optional.of(Scene.NOW),
-                        configRef,
-                        1,
-                        2,
-                        acl,
-                        tlsSecret,
-                        List.of(),
-                        Optional.empty(),
-                        new TreeMap<>(),
-                        List.of(),
-                        new TreeMap<>(),
-                        scene.paused)
+        return ClusterDeclaration.builder(Scene.KEY, scene.uid, configRef, 1, 2)
+                .formedAt(Optional.of(Scene.NOW))
+                .acl(acl)
+                .tlsSecret(tlsSecret)
+                .paused(scene.paused)
+                .build()
                 .withRequests(annotations);
     }
 

@@ -70,23 +70,9 @@ public abstract class StepFixture {
     private Duration spent = Duration.ZERO;
 
     final KubernetesPort.Present present(boolean deleting) {
-        ClusterDeclaration declaration = new ClusterDeclaration(
-                KEY,
-                "uid-1",
-                1,
-                deleting,
-                Optional.empty(),
-                "config",
-                3,
-                1,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false);
+        ClusterDeclaration declaration = ClusterDeclaration.builder(KEY, "uid-1", "config", 3, 1)
+                .deleting(deleting)
+                .build();
         Catalog catalog = new Catalog(
                 new TreeMap<>(Map.of(
                         "config",
@@ -111,23 +97,11 @@ public abstract class StepFixture {
     }
 
     public static PodView pod(String name, PodView.Phase phase, boolean terminating, Optional<String> ip) {
-        return new PodView(
-                new NodeName(name),
-                "uid-" + name,
-                "1",
-                new ShardId(0),
-                phase,
-                false,
-                terminating ? Optional.of(NOW.plusSeconds(30)) : Optional.empty(),
-                Optional.empty(),
-                ip,
-                NOW,
-                Optional.empty(),
-                "image",
-                Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
-                new TreeMap<>());
+        return PodView.builder(new NodeName(name), "uid-" + name, "1", new ShardId(0), phase, NOW)
+                .deadline(terminating ? Optional.of(NOW.plusSeconds(30)) : Optional.empty())
+                .ip(ip)
+                .image("image")
+                .build();
     }
 
     private <A extends Action> List<ActionResult> run(List<A> actions) {

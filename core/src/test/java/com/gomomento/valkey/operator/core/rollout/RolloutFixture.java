@@ -164,23 +164,11 @@ abstract class RolloutFixture {
     }
 
     private static ClusterDeclaration declaration(String name, String config, boolean paused, boolean deleting) {
-        return new ClusterDeclaration(
-                key(name),
-                "uid-" + name,
-                1,
-                deleting,
-                Optional.of(Instant.EPOCH),
-                config,
-                2,
-                0,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                paused);
+        return ClusterDeclaration.builder(key(name), "uid-" + name, config, 2, 0)
+                .deleting(deleting)
+                .formedAt(Optional.of(Instant.EPOCH))
+                .paused(paused)
+                .build();
     }
 
     static Catalog.Config config(Optional<String> base, Map<String, String> directives) {

@@ -183,23 +183,12 @@ public final class Scene {
     }
 
     public ClusterDeclaration declaration() {
-        return new ClusterDeclaration(
-                KEY,
-                uid,
-                generation,
-                false,
-                formed ? Optional.of(NOW.minusSeconds(3600)) : Optional.empty(),
-                "config",
-                shards,
-                replicas,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                podAnnotations,
-                paused);
+        return ClusterDeclaration.builder(KEY, uid, "config", shards, replicas)
+                .generation(generation)
+                .formedAt(formed ? Optional.of(NOW.minusSeconds(3600)) : Optional.empty())
+                .podAnnotations(podAnnotations)
+                .paused(paused)
+                .build();
     }
 
     public Observation observation() {

@@ -283,27 +283,21 @@ public final class SceneNode {
         boolean running = phase == PodView.Phase.RUNNING;
         String fingerprint =
                 template.orElseGet(() -> ServerConfig.template(scene.spec()).hex());
-        return Optional.of(new PodView(
-                name,
-                podUid,
-                "1",
-                Scene.shard(shard),
-                phase,
-                ready && running,
-                unreadySince,
-                terminating ? Optional.of(deadline) : Optional.empty(),
-                Optional.of(machine).filter(name -> !name.isEmpty()),
-                running || waitsForImage() ? Optional.of(ip) : Optional.empty(),
-                createdAt,
-                Optional.of(new Fingerprint(fingerprint)),
-                image,
-                trouble,
-                exit,
-                labels(),
-                annotations(),
-                sizing.filter(_ -> phase != PodView.Phase.PENDING),
-                List.of(),
-                details));
+        return Optional.of(PodView.builder(name, podUid, "1", Scene.shard(shard), phase, createdAt)
+                .ready(ready && running)
+                .unreadySince(unreadySince)
+                .deadline(terminating ? Optional.of(deadline) : Optional.empty())
+                .machine(Optional.of(machine).filter(name -> !name.isEmpty()))
+                .ip(running || waitsForImage() ? Optional.of(ip) : Optional.empty())
+                .template(Optional.of(new Fingerprint(fingerprint)))
+                .image(image)
+                .trouble(trouble)
+                .exit(exit)
+                .labels(labels())
+                .annotations(annotations())
+                .sizing(sizing.filter(_ -> phase != PodView.Phase.PENDING))
+                .details(details)
+                .build());
     }
 
     /** Its sandbox is made by then, and has an address. */

@@ -71,16 +71,11 @@ class ResourceDecoderTest {
         ClusterDeclaration declaration = usable(ResourceDecoder.cluster(yaml(FULL_CLUSTER)));
 
         assertThat(declaration)
-                .isEqualTo(new ClusterDeclaration(
-                        new ClusterKey("shop", "orders"),
-                        "1f0c",
-                        7,
-                        true,
-                        Optional.of(Instant.parse("2026-11-30T11:00:00Z")),
-                        "production",
-                        3,
-                        2,
-                        List.of(new UserDeclaration(
+                .isEqualTo(ClusterDeclaration.builder(new ClusterKey("shop", "orders"), "1f0c", "production", 3, 2)
+                        .generation(7)
+                        .deleting(true)
+                        .formedAt(Optional.of(Instant.parse("2026-11-30T11:00:00Z")))
+                        .acl(List.of(new UserDeclaration(
                                 "app",
                                 List.of(HASH),
                                 List.of(new Permission(
@@ -88,19 +83,20 @@ class ResourceDecoderTest {
                                         List.of(
                                                 new KeyPattern("cache:*", KeyAccess.READ),
                                                 new KeyPattern("queue:*", KeyAccess.READWRITE)),
-                                        List.of("news.*"))))),
-                        Optional.of("orders-tls"),
-                        List.of("a", "b"),
-                        Optional.of(ZoneSpread.REQUIRED),
-                        new TreeMap<>(Map.of("disk", "fast")),
-                        List.of(new Toleration(
+                                        List.of("news.*"))))))
+                        .tlsSecret(Optional.of("orders-tls"))
+                        .zones(List.of("a", "b"))
+                        .zoneSpread(Optional.of(ZoneSpread.REQUIRED))
+                        .nodeSelector(new TreeMap<>(Map.of("disk", "fast")))
+                        .tolerations(List.of(new Toleration(
                                 Optional.of("dedicated"),
                                 Optional.of("Equal"),
                                 Optional.of("cache"),
                                 Optional.of("NoExecute"),
-                                OptionalLong.of(0))),
-                        new TreeMap<>(Map.of("team", "shop")),
-                        true));
+                                OptionalLong.of(0))))
+                        .podAnnotations(new TreeMap<>(Map.of("team", "shop")))
+                        .paused(true)
+                        .build());
     }
 
     @Test

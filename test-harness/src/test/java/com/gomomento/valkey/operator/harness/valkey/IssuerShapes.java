@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
-import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.harness.scenario.Authority;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -58,31 +56,13 @@ final class IssuerShapes {
             ClusterMode mode,
             Tls.ClientAuth clientAuth,
             Optional<CaSource> source) {
-        ClusterDeclaration cluster = new ClusterDeclaration(
-                new ClusterKey("shop", "cache"),
-                "uid",
-                1,
-                false,
-                Optional.empty(),
-                "small",
-                1,
-                0,
-                List.of(),
-                Optional.of("s"),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false,
-                new Tls(clientAuth, false),
-                "",
-                "cluster.local",
-                new TreeMap<>(),
-                PodOptions.NONE,
-                DeclarationDetails.NONE
+        ClusterDeclaration cluster = ClusterDeclaration.builder(new ClusterKey("shop", "cache"), "uid", "small", 1, 0)
+                .tlsSecret(Optional.of("s"))
+                .tls(new Tls(clientAuth, false))
+                .details(DeclarationDetails.NONE
                         .withCaSource(source)
-                        .withReach(mode == ClusterMode.STANDALONE ? Reach.STANDALONE : Reach.DEFAULT));
+                        .withReach(mode == ClusterMode.STANDALONE ? Reach.STANDALONE : Reach.DEFAULT))
+                .build();
         SortedMap<String, Catalog.Secret> secrets = new TreeMap<>();
         objects.forEach((name, data) -> secrets.put(name, new Catalog.Secret(new TreeMap<>(data))));
         return TlsSecret.validate(

@@ -27,23 +27,10 @@ class TlsSecretTest {
     private static final String HOST = "cache.shop.svc.example.org";
     private static final String USUAL = Authority.extensions(HOST);
     private static final Duration DAY = Duration.ofDays(1);
-    private static final ClusterDeclaration CLUSTER = new ClusterDeclaration(
-                    new ClusterKey("shop", "cache"),
-                    "uid",
-                    1,
-                    false,
-                    Optional.empty(),
-                    "small",
-                    1,
-                    0,
-                    List.of(),
-                    Optional.of("s"),
-                    List.of(),
-                    Optional.empty(),
-                    new TreeMap<>(),
-                    List.of(),
-                    new TreeMap<>(),
-                    false)
+    private static final ClusterDeclaration CLUSTER = ClusterDeclaration.builder(
+                    new ClusterKey("shop", "cache"), "uid", "small", 1, 0)
+            .tlsSecret(Optional.of("s"))
+            .build()
             .withSurroundings("", "example.org");
 
     private final Authority ca;

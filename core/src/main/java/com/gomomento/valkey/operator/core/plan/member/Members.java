@@ -111,23 +111,11 @@ public final class Members {
     private static Optional<PodView> standIn(NodeRecord record) {
         return record.status()
                 .podUid()
-                .map(uid -> new PodView(
-                        record.name(),
-                        uid,
-                        NO_VERSION,
-                        record.shard(),
-                        PodView.Phase.RUNNING,
-                        false,
-                        Optional.of(Instant.EPOCH),
-                        Optional.empty(),
-                        record.status().podIp(),
-                        Instant.EPOCH,
-                        Optional.empty(),
-                        "",
-                        Optional.empty(),
-                        Optional.empty(),
-                        new TreeMap<>(),
-                        new TreeMap<>()));
+                .map(uid -> PodView.builder(
+                                record.name(), uid, NO_VERSION, record.shard(), PodView.Phase.RUNNING, Instant.EPOCH)
+                        .deadline(Optional.of(Instant.EPOCH))
+                        .ip(record.status().podIp())
+                        .build());
     }
 
     private static int freeOrdinal(SortedMap<NodeName, Member> members, ShardId shard) {

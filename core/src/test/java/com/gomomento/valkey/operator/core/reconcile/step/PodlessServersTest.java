@@ -144,23 +144,12 @@ class PodlessServersTest {
     void onlyAReadyPodThatStaysIsSureToHaveItsAddress(boolean ready, boolean terminating, boolean doubted) {
         pods.put(
                 LOST,
-                new PodView(
-                        LOST,
-                        "pod-1",
-                        "1",
-                        new ShardId(0),
-                        PodView.Phase.RUNNING,
-                        ready,
-                        Optional.of(StepFixture.NOW).filter(_ -> terminating),
-                        Optional.empty(),
-                        Optional.of("10.0.0.1"),
-                        StepFixture.NOW,
-                        Optional.empty(),
-                        "image",
-                        Optional.empty(),
-                        Optional.empty(),
-                        new TreeMap<>(),
-                        new TreeMap<>()));
+                PodView.builder(LOST, "pod-1", "1", new ShardId(0), PodView.Phase.RUNNING, StepFixture.NOW)
+                        .ready(ready)
+                        .deadline(Optional.of(StepFixture.NOW).filter(_ -> terminating))
+                        .ip(Optional.of("10.0.0.1"))
+                        .image("image")
+                        .build());
         assertThat(Targets.of(
                                 view(),
                                 ClusterMode.CLUSTER,

@@ -35,7 +35,6 @@ import com.gomomento.valkey.operator.sim.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -241,23 +240,19 @@ public final class SimKubernetesPort implements KubernetesPort {
     /** Converts a ValkeyCluster to the type that the core uses. */
     public static ClusterDeclaration declaration(ClusterKey key, Stored cluster) {
         Content.Cluster content = cluster.cluster();
-        ClusterDeclaration declaration = new ClusterDeclaration(
+        ClusterDeclaration declaration = ClusterDeclaration.builder(
                         key,
                         cluster.uid(),
-                        content.generation(),
-                        cluster.terminating(),
-                        content.formedAt(),
                         content.spec().config(),
                         content.spec().shards(),
-                        content.spec().replicasPerShard(),
-                        content.spec().acl(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        Check.sortedCopy(Map.of()),
-                        List.of(),
-                        content.spec().podAnnotations(),
-                        content.spec().paused())
+                        content.spec().replicasPerShard())
+                .generation(content.generation())
+                .deleting(cluster.terminating())
+                .formedAt(content.formedAt())
+                .acl(content.spec().acl())
+                .podAnnotations(content.spec().podAnnotations())
+                .paused(content.spec().paused())
+                .build()
                 .withReach(content.spec().reach());
         return content.spec().data().equals(DataSpec.NONE)
                 ? declaration
@@ -286,30 +281,29 @@ public final class SimKubernetesPort implements KubernetesPort {
     private PodView pod(Stored stored) {
         Content.Pod pod = stored.pod();
         Content.PodState state = pod.state();
-        return new PodView(
-                new NodeName(stored.key().name()),
-                stored.uid(),
-                Long.toString(stored.version()),
-                pod.shard(),
-                state.phase(),
-                state.ready(),
-                Optional.empty(),
-                stored.deadline(),
-                state.machine(),
-                state.ip(),
-                stored.createdAt(),
-                Optional.of(pod.template()),
-                pod.image(),
-                state.trouble(),
-                state.exit(),
-                pod.labels(),
-                pod.annotations(),
-                state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())),
-                List.of(),
-                PodDetails.NONE
+        return PodView.builder(
+                        new NodeName(stored.key().name()),
+                        stored.uid(),
+                        Long.toString(stored.version()),
+                        pod.shard(),
+                        state.phase(),
+                        stored.createdAt())
+                .ready(state.ready())
+                .deadline(stored.deadline())
+                .machine(state.machine())
+                .ip(state.ip())
+                .template(Optional.of(pod.template()))
+                .image(pod.image())
+                .trouble(state.trouble())
+                .exit(state.exit())
+                .labels(pod.labels())
+                .annotations(pod.annotations())
+                .sizing(state.inForce().map(limits -> new PodView.Sizing(pod.limits(), limits, state.delay())))
+                .details(PodDetails.NONE
                         .withLimits(pod.limits())
                         .withAsCreated(admission.isAsCreated(stored))
-                        .withVolume(pod.claim()));
+                        .withVolume(pod.claim()))
+                .build();
     }
 
     private Optional<Content> own(ObjectKey key, String uid) {

@@ -124,47 +124,19 @@ final class OperatorView {
             SortedMap<NodeName, Ledger.End> endings,
             SortedMap<NodeName, Instant> silentSince,
             Optional<Ledger.Disowned> disowned) {
-        return new Ledger(
-                "",
-                Optional.empty(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                endings,
-                silentSince,
-                silentSince,
-                new TreeMap<>(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Optional.empty(),
-                Optional.empty(),
-                new TreeMap<>(),
-                new TreeMap<>(),
-                Optional.empty(),
-                disowned,
-                Instant.EPOCH,
-                new TreeMap<>(),
-                Instant.EPOCH);
+        return Ledger.EMPTY.toBuilder()
+                .endings(endings)
+                .silentSince(silentSince)
+                .hungSince(silentSince)
+                .disowned(disowned)
+                .build();
     }
 
     private Plan plan(State state, Ledger ledger) {
         Input input = inputs.computeIfAbsent(state.shards, this::input);
-        ClusterDeclaration declaration = new ClusterDeclaration(
-                KEY,
-                "uid-1",
-                1,
-                false,
-                state.formed ? Optional.of(LONG_AGO) : Optional.empty(),
-                "config",
-                state.shards,
-                replicas,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeMap<>(),
-                false);
+        ClusterDeclaration declaration = ClusterDeclaration.builder(KEY, "uid-1", "config", state.shards, replicas)
+                .formedAt(state.formed ? Optional.of(LONG_AGO) : Optional.empty())
+                .build();
         return planning.plan(
                 declaration,
                 new Resolution.Resolved(input.spec()),
@@ -233,23 +205,17 @@ final class OperatorView {
         annotations.put(Markers.ACCESS, access);
         annotations.put(Markers.DIRECTIVES, "");
         annotations.put(Markers.RESOURCES, ServerConfig.resources(input.spec()));
-        return new PodView(
-                name,
-                pod.uid(),
-                version(pod),
-                pod.shard(),
-                pod.phase(),
-                running,
-                pod.terminating() ? Optional.of(NOW) : Optional.empty(),
-                Optional.of("machine-1"),
-                running ? Optional.of(ip(pod.uid())) : Optional.empty(),
-                LONG_AGO,
-                Optional.of(input.template()),
-                "docker.io/valkey/valkey:" + VERSION,
-                Optional.empty(),
-                failed ? Optional.of(new PodView.Exit("Error", Optional.of(137), "")) : Optional.empty(),
-                Markers.labels(KEY, pod.shard(), name),
-                annotations);
+        return PodView.builder(name, pod.uid(), version(pod), pod.shard(), pod.phase(), LONG_AGO)
+                .ready(running)
+                .deadline(pod.terminating() ? Optional.of(NOW) : Optional.empty())
+                .machine(Optional.of("machine-1"))
+                .ip(running ? Optional.of(ip(pod.uid())) : Optional.empty())
+                .template(Optional.of(input.template()))
+                .image("docker.io/valkey/valkey:" + VERSION)
+                .exit(failed ? Optional.of(new PodView.Exit("Error", Optional.of(137), "")) : Optional.empty())
+                .labels(Markers.labels(KEY, pod.shard(), name))
+                .annotations(annotations)
+                .build();
     }
 
     /** Returns a text that differs after every change of the pod. */

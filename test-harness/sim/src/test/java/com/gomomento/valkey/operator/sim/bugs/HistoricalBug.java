@@ -304,26 +304,7 @@ public record HistoricalBug(
             observation.kubernetes().records().values().stream()
                     .flatMap(record -> record.status().nodeId().stream())
                     .forEach(id -> missedSince.put(id, Instant.EPOCH));
-            Ledger impatient = new Ledger(
-                    ledger.cluster(),
-                    ledger.lastGood(),
-                    ledger.refusals(),
-                    ledger.pending(),
-                    ledger.endings(),
-                    ledger.silentSince(),
-                    ledger.hungSince(),
-                    ledger.unreachedSince(),
-                    missedSince,
-                    ledger.crashes(),
-                    ledger.unsettledSince(),
-                    ledger.moving(),
-                    ledger.setbacks(),
-                    ledger.directives(),
-                    ledger.doubt(),
-                    ledger.disowned(),
-                    ledger.wordedAt(),
-                    ledger.said(),
-                    ledger.nextHeartbeat());
+            Ledger impatient = ledger.toBuilder().missedSince(missedSince).build();
             return planning.plan(declaration, resolution, observation, published, impatient, now);
         };
     }

@@ -1,223 +1,163 @@
 package com.gomomento.valkey.operator.core.reconcile;
 
-import com.gomomento.valkey.operator.core.access.Trust;
-import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.declare.Resolution;
-import com.gomomento.valkey.operator.core.declare.SpecResolver;
-import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
-import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
-import com.gomomento.valkey.operator.core.plan.BackupPlanner;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
-import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop.Outcome;
-import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
+import com.gomomento.valkey.operator.core.reconcile.adoption.Adoption;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
-import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
-import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
+import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
-import com.gomomento.valkey.operator.core.reconcile.step.Context;
-import com.gomomento.valkey.operator.core.reconcile.step.Execution;
-import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
-import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
-import com.gomomento.valkey.operator.core.reconcile.step.Results;
-import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
-import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
-import com.gomomento.valkey.operator.core.reconcile.step.Targets;
+import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
+import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
+import com.gomomento.valkey.operator.core.reconcile.step.PortNeeds;
+import com.gomomento.valkey.operator.core.reconcile.step.TurningPoints;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/** The phases of one step, with what they share. {@link ReconcileLoop} has their order. */
-final class Phases {
+/** The phases of one step, in their order. {@link ClusterStep} has what each does. */
+record Phases(
+        KubernetesPort kubernetes,
+        ValkeyPort valkey,
+        Journal journal,
+        ZoneSpread defaultZoneSpread,
+        Planning planning) {
 
-    /** What a loop was made from. */
-    record Setup(
-            KubernetesPort kubernetes,
-            ValkeyPort valkey,
-            Journal journal,
-            ZoneSpread defaultZoneSpread,
-            Planning planning) {}
+    private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
 
-    private final KubernetesPort kubernetes;
-    private final ValkeyPort valkey;
-    private final Journal journal;
-    private final Planning planning;
-    private final KubernetesPort.Present cluster;
-    private final Instant now;
-    private final Resolution resolution;
-    private final Optional<ClusterSpec> spec;
-    private final Optional<Trust> tls;
-    private final Optional<StandaloneShard> standalone;
-    private final Context context;
-    private final UrgentFailovers urgent;
-    private Ledger ledger;
-    private Duration spentOnAccess = Duration.ZERO;
-    private Instant plannedAt;
-
-    /** The declaration with which the plan was made. The phases after the plan read no other. */
-    private ClusterDeclaration inForce;
-
-    Phases(Setup setup, KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
-        this(
-                setup,
-                cluster,
-                SpecResolver.resolve(cluster.declaration(), cluster.catalog(), setup.defaultZoneSpread()),
-                ledger,
-                now,
-                clock);
-    }
-
-    /** For a cluster whose spec was resolved before. */
-    Phases(
-            Setup setup,
-            KubernetesPort.Present cluster,
-            Resolution resolution,
-            Ledger ledger,
-            Instant now,
-            InstantSource clock) {
-        this.kubernetes = setup.kubernetes();
-        this.valkey = setup.valkey();
-        this.journal = setup.journal();
-        this.planning = setup.planning();
-        this.cluster = cluster;
-        this.ledger = ledger;
-        this.now = now;
-        this.plannedAt = now;
-        this.resolution = resolution;
-        this.spec = resolution instanceof Resolution.Resolved(ClusterSpec usable)
-                ? Optional.of(usable)
-                : SpecInForce.earlier(cluster.declaration(), SpecInForce.stored(cluster.published()), ledger);
-        this.inForce = cluster.declaration();
-        this.tls = Targets.trust(cluster, ledger.access());
-        this.standalone = cluster.declaration().reach().isStandalone()
-                ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
-                : Optional.empty();
-        this.context = new Context(
-                cluster.declaration().key(),
-                Targets.of(cluster, tls, spec, ledger, now),
-                standalone.isPresent() ? standalone.get() : valkey,
-                journal,
-                clock);
-        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
-    }
-
-    KubernetesPort.Present cluster() {
-        return cluster;
-    }
-
-    Resolution resolution() {
-        return resolution;
-    }
-
-    /** Returns the time at which the step began. */
-    Instant now() {
-        return now;
-    }
-
-    /** Returns the ledger with what the phases before the plan have noted. */
-    Ledger ledger() {
-        return ledger;
-    }
-
-    /** See {@link ReconcileLoop#protect}. */
-    boolean protect() {
-        return urgent.watchRecorded(cluster.view(), this::observe);
-    }
-
-    void handOver() {
-        urgent.handOver(cluster.view());
-    }
-
-    Observation observe() {
-        KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
-        Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
-        return standalone.map(shard -> shard.whole(seen)).orElse(seen);
-    }
-
-    /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers. */
-    Optional<Outcome> putOff(Observation seen) {
-        return LateLooks.putOff(context, cluster, seen, urgent.noted());
-    }
-
-    void elect(Observation seen) {
-        standalone.ifPresent(StandaloneShard::endSuperseded);
-        urgent.watch(seen);
-        valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
-        ledger = LateLooks.forget(urgent.noted());
-    }
-
-    Observation keepAccess(Observation seen) {
-        Instant begun = context.now();
-        AccessStep.Result access = AccessStep.run(context, kubernetes, cluster, resolution, seen.reports(), ledger);
-        spentOnAccess = Duration.between(begun, context.now());
-        ledger = access.ledger();
-        return new Observation(seen.kubernetes(), seen.reports(), access.report());
-    }
-
-    Plan plan(Observation observation) {
-        Plan first = planWith(ledger, observation);
-        Plan plan = SlotSurvey.withoutOldSizes(ledger, first.ledger())
-                .map(unweighed -> planWith(unweighed, observation))
-                .orElse(first);
-        plan.events().forEach(journal::record);
-        // The reports have grown older while users and certificates were kept.
-        plannedAt = context.now().minus(spentOnAccess);
-        return RolloutStep.addTo(plan, kubernetes, cluster);
-    }
-
-    private Plan planWith(Ledger known, Observation observation) {
-        Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, known);
-        inForce = SpecInForce.of(cluster.declaration(), resolution, observation, cluster.published(), informed)
-                .declaration();
-        return planning.plan(
-                cluster.declaration(),
-                resolution,
-                observation,
-                RolloutStep.forPlanner(cluster.published()),
-                informed,
-                now);
-    }
-
-    Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
-        Ledger after = outcome.ledger();
-        List<BackupAction> actions = cluster.published()
-                .map(status -> BackupPlanner.actions(inForce, observation, status, plan, after, now))
-                .orElse(List.of());
-        if (actions.isEmpty()) {
-            return outcome;
+    /**
+     * Takes one step. A comment says why each write before the plan can't wait for it.
+     *
+     * @param begun a step at rest whose servers have said something new. It goes on if nothing has changed in Kubernetes.
+     */
+    Outcome run(ClusterKey key, Ledger ledger, InstantSource clock, Rest rest, Optional<ClusterStep> begun) {
+        Instant now = clock.instant();
+        // 1. Adopt. A pod of v0.6 is no member yet, so a plan would replace it.
+        Optional<Duration> adopting = adopt(key, now);
+        if (adopting.isPresent()) {
+            return new Outcome(ledger, adopting.get(), false);
         }
-        Map<String, ActionResult> results = BackupStep.run(
-                context,
-                kubernetes.backups().orElseThrow(),
-                inForce,
-                new ChangeGate(kubernetes, cluster),
-                actions,
-                after);
-        return new Outcome(
-                after.withResults(
-                        Refusals.next(after.refusals(), results, context.now()), after.pending(), after.directives()),
-                Results.requeue(results.values(), outcome.requeueAfter()),
-                false);
+        // 2. Read.
+        KubernetesPort.Snapshot read = kubernetes.observe(key);
+        if (!(read instanceof Present cluster)) {
+            return endWithoutCluster(key, read, ledger, now);
+        }
+        Optional<String> unsupported = PortNeeds.unmet(cluster, kubernetes, valkey);
+        if (unsupported.isPresent()) {
+            return halt(cluster.declaration(), cluster.published(), unsupported.get(), ledger, now);
+        }
+        // 3. Take over what an earlier cluster has left. A plan would form an empty cluster beside its servers.
+        Optional<Duration> takingOver = LeftoverStep.run(kubernetes, cluster, journal, now);
+        if (takingOver.isPresent()) {
+            return new Outcome(ledger, takingOver.get(), false);
+        }
+        ClusterStep step = begun.filter(same -> same.cluster().equals(cluster))
+                .orElseGet(() -> new ClusterStep(
+                        this, cluster, ledger.of(cluster.declaration().uid(), now), now, clock));
+        // 4. Hand over. The kubelet is already ending the primary of a deleted pod.
+        step.handOver();
+        // 5. Observe.
+        Observation answers = step.observe();
+        Optional<Outcome> tooLate = step.putOff(answers);
+        if (tooLate.isPresent()) {
+            rest.end();
+            return tooLate.get();
+        }
+        // 6. Elect. Clients of a crashed primary wait, and the next phase may take seconds.
+        step.elect(answers);
+        // 7. Keep access. Only a server can judge ACL rules and TLS files.
+        Observation observation = step.keepAccess(answers);
+        if (rest.hasSeen(cluster, observation, step.now())) {
+            return rest.goOn(step.ledger(), step.now());
+        }
+        rest.end();
+        // 8. Plan.
+        Plan plan = step.plan(observation);
+        if (!plan.status().loss().equals(cluster.published().flatMap(ClusterStatus::loss))) {
+            // A repair or retention removes the evidence of lost data, so neither runs before the status has the loss.
+            boolean told = new ChangeGate(kubernetes, cluster).confirmsLoss()
+                    && publish(cluster.declaration(), cluster.published(), plan);
+            return step.execute(plan, observation, told);
+        }
+        // 9. Execute.
+        Outcome executed = step.execute(plan, observation, true);
+        // 10. Publish.
+        publish(cluster.declaration(), cluster.published(), plan);
+        // 11. Move data.
+        Outcome outcome = step.moveData(plan, observation, executed);
+        // No watch reports what this step has written itself.
+        if (Rest.mayFollow(cluster, observation, plan, outcome)
+                && kubernetes.observe(key).equals(cluster)) {
+            rest.begin(cluster, step.resolution(), observation, outcome.ledger(), step.now());
+        }
+        return outcome;
     }
 
-    Outcome execute(Plan plan, Observation observation, boolean allowed) {
-        Results results = allowed
-                ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
-                        .run(plan, plannedAt)
-                : new Results(new LinkedHashMap<>());
-        return new Outcome(results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
+    /** Returns when to step again while the cluster is being adopted from v0.6, or given back. Empty if it is the planner's. */
+    private Optional<Duration> adopt(ClusterKey key, Instant now) {
+        return kubernetes
+                .adoption()
+                .flatMap(port -> new Adoption(port, kubernetes, valkey, journal, defaultZoneSpread).step(key, now));
+    }
+
+    /** Ends the step of a cluster that is gone, or can't be read. */
+    private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
+        OpenConnections.closeAll(valkey, key);
+        return switch (read) {
+            case KubernetesPort.Gone _ -> {
+                kubernetes.backups().ifPresent(port -> BackupStep.withoutCluster(port, key, journal));
+                yield new Outcome(Ledger.EMPTY, Duration.ZERO, true);
+            }
+            case KubernetesPort.Undecodable(String reason) -> {
+                journal.record(ActionJournal.failure(key, List.of(), "read ValkeyCluster", reason));
+                yield new Outcome(ledger, UNDECODABLE_POLL, false);
+            }
+            case KubernetesPort.Obscured(var declaration, var published, String reason) -> {
+                journal.record(ActionJournal.failure(key, List.of(), "read members", reason));
+                yield declaration.deleting()
+                        ? new Outcome(ledger, UNDECODABLE_POLL, false)
+                        : halt(declaration, published, reason, ledger, now);
+            }
+            case Present _ -> throw new IllegalArgumentException("cluster " + key + " can be read");
+        };
+    }
+
+    private Outcome halt(
+            ClusterDeclaration declaration,
+            Optional<ClusterStatus> published,
+            String reason,
+            Ledger ledger,
+            Instant now) {
+        Plan plan = Planner.halted(declaration, published, reason, ledger, now);
+        plan.events().forEach(journal::record);
+        publish(declaration, published, plan);
+        return new Outcome(plan.ledger(), plan.requeueAfter(), false);
+    }
+
+    /** Publishes the status. Returns true if it is known to be in force. */
+    private boolean publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {
+        ActionResult published = kubernetes.publish(declaration, observed, plan.status(), plan.nextSteps());
+        // Of two operators, only one succeeds in changing the status. So each change is announced once.
+        if (published instanceof ActionResult.Applied) {
+            TurningPoints.between(observed, plan.status(), plan.reasons())
+                    .forEach(event -> kubernetes.announce(declaration, event));
+        }
+        Optional<Journal.Entry> failure = ActionJournal.failure(declaration.key(), "write status", published);
+        failure.ifPresent(journal::record);
+        return failure.isEmpty();
     }
 }

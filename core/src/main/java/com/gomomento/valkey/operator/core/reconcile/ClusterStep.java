@@ -1,0 +1,219 @@
+package com.gomomento.valkey.operator.core.reconcile;
+
+import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Resolution;
+import com.gomomento.valkey.operator.core.declare.SpecResolver;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.BackupPlanner;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop.Outcome;
+import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
+import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
+import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
+import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.Execution;
+import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
+import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
+import com.gomomento.valkey.operator.core.reconcile.step.Results;
+import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
+import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
+import com.gomomento.valkey.operator.core.reconcile.step.Targets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What each phase does with a cluster that can be read, and what the phases share. {@link Phases} has their order. */
+final class ClusterStep {
+
+    private final KubernetesPort kubernetes;
+    private final ValkeyPort valkey;
+    private final Journal journal;
+    private final Planning planning;
+    private final KubernetesPort.Present cluster;
+    private final Instant now;
+    private final Resolution resolution;
+    private final Optional<ClusterSpec> spec;
+    private final Optional<Trust> tls;
+    private final Optional<StandaloneShard> standalone;
+    private final Context context;
+    private final UrgentFailovers urgent;
+    private Ledger ledger;
+    private Duration spentOnAccess = Duration.ZERO;
+    private Instant plannedAt;
+    private Optional<Observation> answers = Optional.empty();
+
+    /** The declaration with which the plan was made. The phases after the plan read no other. */
+    private ClusterDeclaration inForce;
+
+    ClusterStep(Phases setup, KubernetesPort.Present cluster, Ledger ledger, Instant now, InstantSource clock) {
+        this(
+                setup,
+                cluster,
+                SpecResolver.resolve(cluster.declaration(), cluster.catalog(), setup.defaultZoneSpread()),
+                ledger,
+                now,
+                clock);
+    }
+
+    /** For a cluster whose spec was resolved before. */
+    ClusterStep(
+            Phases setup,
+            KubernetesPort.Present cluster,
+            Resolution resolution,
+            Ledger ledger,
+            Instant now,
+            InstantSource clock) {
+        this.kubernetes = setup.kubernetes();
+        this.valkey = setup.valkey();
+        this.journal = setup.journal();
+        this.planning = setup.planning();
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.now = now;
+        this.plannedAt = now;
+        this.resolution = resolution;
+        this.spec = resolution instanceof Resolution.Resolved(ClusterSpec usable)
+                ? Optional.of(usable)
+                : SpecInForce.earlier(cluster.declaration(), SpecInForce.stored(cluster.published()), ledger);
+        this.inForce = cluster.declaration();
+        this.tls = Targets.trust(cluster, ledger.access());
+        this.standalone = cluster.declaration().reach().isStandalone()
+                ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
+                : Optional.empty();
+        this.context = new Context(
+                cluster.declaration().key(),
+                Targets.of(cluster, tls, spec, ledger, now),
+                standalone.isPresent() ? standalone.get() : valkey,
+                journal,
+                clock);
+        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
+    }
+
+    KubernetesPort.Present cluster() {
+        return cluster;
+    }
+
+    Resolution resolution() {
+        return resolution;
+    }
+
+    /** Returns the time at which the step began. */
+    Instant now() {
+        return now;
+    }
+
+    /** Returns the ledger with what the phases before the plan have noted. */
+    Ledger ledger() {
+        return ledger;
+    }
+
+    /** See {@link ReconcileLoop#protect}. */
+    boolean protect() {
+        return urgent.watchRecorded(cluster.view(), this::observe);
+    }
+
+    void handOver() {
+        urgent.handOver(cluster.view());
+    }
+
+    /** Asks the servers, but only once in a step. Asking a silent server again would delay its failover. */
+    Observation observe() {
+        if (answers.isEmpty()) {
+            KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
+            Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
+            answers = Optional.of(standalone.map(shard -> shard.whole(seen)).orElse(seen));
+        }
+        return answers.get();
+    }
+
+    /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers. */
+    Optional<Outcome> putOff(Observation seen) {
+        return LateLooks.putOff(context, cluster, seen, urgent.noted());
+    }
+
+    void elect(Observation seen) {
+        standalone.ifPresent(StandaloneShard::endSuperseded);
+        urgent.watch(seen);
+        valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
+        ledger = LateLooks.forget(urgent.noted());
+    }
+
+    Observation keepAccess(Observation seen) {
+        Instant begun = context.now();
+        AccessStep.Result access = AccessStep.run(context, kubernetes, cluster, resolution, seen.reports(), ledger);
+        spentOnAccess = Duration.between(begun, context.now());
+        ledger = access.ledger();
+        return new Observation(seen.kubernetes(), seen.reports(), access.report());
+    }
+
+    Plan plan(Observation observation) {
+        Plan first = planWith(ledger, observation);
+        Plan plan = SlotSurvey.withoutOldSizes(ledger, first.ledger())
+                .map(unweighed -> planWith(unweighed, observation))
+                .orElse(first);
+        plan.events().forEach(journal::record);
+        // The reports have grown older while users and certificates were kept.
+        plannedAt = context.now().minus(spentOnAccess);
+        return RolloutStep.addTo(plan, kubernetes, cluster);
+    }
+
+    private Plan planWith(Ledger known, Observation observation) {
+        Ledger informed = SlotSurvey.ask(context.valkey(), context.targets(), observation.reports(), spec, known);
+        inForce = SpecInForce.of(cluster.declaration(), resolution, observation, cluster.published(), informed)
+                .declaration();
+        return planning.plan(
+                cluster.declaration(),
+                resolution,
+                observation,
+                RolloutStep.forPlanner(cluster.published()),
+                informed,
+                now);
+    }
+
+    Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
+        Ledger after = outcome.ledger();
+        List<BackupAction> actions = cluster.published()
+                .map(status -> BackupPlanner.actions(inForce, observation, status, plan, after, now))
+                .orElse(List.of());
+        if (actions.isEmpty()) {
+            return outcome;
+        }
+        Map<String, ActionResult> results = BackupStep.run(
+                context,
+                kubernetes.backups().orElseThrow(),
+                inForce,
+                new ChangeGate(kubernetes, cluster),
+                actions,
+                after);
+        return new Outcome(
+                after.withResults(
+                        Refusals.next(after.refusals(), results, context.now()), after.pending(), after.directives()),
+                Results.requeue(results.values(), outcome.requeueAfter()),
+                false);
+    }
+
+    Outcome execute(Plan plan, Observation observation, boolean allowed) {
+        Results results = allowed
+                ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
+                        .run(plan, plannedAt)
+                : new Results(new LinkedHashMap<>());
+        return new Outcome(results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
+    }
+}

@@ -1,0 +1,55 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.plan.SpecInForce;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
+import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What each feature needs from the ports. An embedder's ports may lack it, and the cluster is then left alone with a message. */
+public final class PortNeeds {
+
+    private record Need(boolean used, boolean met, String message) {}
+
+    private PortNeeds() {}
+
+    /** Returns the message for the first feature that a cluster uses and that the ports can't serve. */
+    public static Optional<String> unmet(Present cluster, KubernetesPort kubernetes, ValkeyPort valkey) {
+        DeclarationDetails spec = cluster.declaration().details();
+        boolean seesServices = cluster.view().details().clientObjects().isPresent();
+        boolean seesVolumes = cluster.view().details().volumes().isPresent();
+        String noServices = "this program supports neither spec.mode Standalone nor spec.external";
+        return Stream.of(
+                        new Need(
+                                spec.reach().isStandalone(),
+                                seesServices && valkey.standalone().isPresent(),
+                                noServices),
+                        new Need(spec.reach().external().isPresent(), seesServices, noServices),
+                        new Need(
+                                spec.backup().isPresent() || spec.bootstrap().isPresent(),
+                                kubernetes.backups().isPresent()
+                                        && valkey.users().isPresent(),
+                                "this program supports neither spec.backup nor spec.bootstrap"),
+                        // A shard whose data is on a volume would look lost.
+                        new Need(
+                                hasVolumes(cluster),
+                                seesVolumes || kubernetes.volumes().isPresent(),
+                                "this program does not support spec.storage"),
+                        new Need(
+                                hasVolumes(cluster),
+                                seesVolumes,
+                                "the cluster has volumes, but the operator can't list PersistentVolumeClaims; apply the RBAC rules of its release"))
+                .filter(need -> need.used() && !need.met())
+                .map(Need::message)
+                .findFirst();
+    }
+
+    private static boolean hasVolumes(Present cluster) {
+        return SpecInForce.eitherOf(cluster.declaration(), cluster.published())
+                        .anyMatch(spec -> spec.storage().isPresent())
+                || cluster.view().pods().values().stream()
+                        .anyMatch(pod -> pod.details().volume().isPresent());
+    }
+}

@@ -26,8 +26,8 @@ import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.v06.EarlierOperators;
 import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
@@ -89,7 +89,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final BackupViews backupViews;
     private final ParallelActions parallel;
 
-    private Fabric8KubernetesPort(Config config, Journal journal, InstantSource clock, Pace pace, Mirror mirror) {
+    private Fabric8KubernetesPort(
+            Config config, Journal journal, InstantSource clock, CallTimeouts pace, Mirror mirror) {
         this.mirror = mirror;
         this.api = new ApiServer(config, pace);
         this.parallel = new ParallelActions(pace.call());
@@ -151,15 +152,15 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     /** Connects with {@code config}. No other method of this module has a fabric8 type in its signature. */
     public static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock) {
-        return connect(config, journal, clock, Pace.USUAL);
+        return connect(config, journal, clock, CallTimeouts.USUAL);
     }
 
-    static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock, Pace pace) {
+    static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock, CallTimeouts pace) {
         return connect(config, journal, clock, pace, new Mirror());
     }
 
     static Fabric8KubernetesPort connect(
-            Config config, Journal journal, InstantSource clock, Pace pace, Mirror mirror) {
+            Config config, Journal journal, InstantSource clock, CallTimeouts pace, Mirror mirror) {
         return new Fabric8KubernetesPort(config, journal, clock, pace, mirror);
     }
 

@@ -17,11 +17,11 @@ import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
 import com.gomomento.valkey.operator.kubernetes.write.MoverImage;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
@@ -49,8 +49,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CredentialsTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500));
     private static final ClusterDeclaration OWNER = Fixtures.declaration();
     private static final AclFile FILE = new AclFile("user default on nopass\n", "primaryuser _replication\n");
     private static final String INTERNAL = "orders-internal";
@@ -136,7 +136,7 @@ class CredentialsTest {
 
     private Optional<Credentials> credentialsIn(String secret) {
         return Optional.ofNullable(stored.get(secret))
-                .flatMap(found -> Readers.secret(found).credentials());
+                .flatMap(found -> MirrorEntries.secret(found).credentials());
     }
 
     @Test

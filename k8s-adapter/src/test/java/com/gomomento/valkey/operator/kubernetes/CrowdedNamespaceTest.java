@@ -18,9 +18,9 @@ import com.gomomento.valkey.operator.kubernetes.cache.Admission;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
@@ -45,8 +45,8 @@ import org.junit.jupiter.api.Test;
 /** The budgets of the shipped heap. What exceeds them affects one cluster or one namespace, and is never taken for absent. */
 class CrowdedNamespaceTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofSeconds(20), Duration.ofSeconds(60), Duration.ofSeconds(1), Duration.ofMinutes(5));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofSeconds(20), Duration.ofSeconds(60), Duration.ofSeconds(1), Duration.ofMinutes(5));
     private static final String GROUP = "/apis/valkey.gomomento.com/v1alpha1";
 
     /** Objects by their path. */

@@ -9,9 +9,9 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.volume.VolumeView;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class VolumeListTest {
     private final Mirror mirror = new Mirror(new Budgets(12 << 20));
     private final FakeApiServer server = new FakeApiServer(this::answer);
     private final Fabric8KubernetesPort port =
-            Fabric8KubernetesPort.connect(server.config(), _ -> {}, InstantSource.system(), Pace.USUAL, mirror);
+            Fabric8KubernetesPort.connect(server.config(), _ -> {}, InstantSource.system(), CallTimeouts.USUAL, mirror);
 
     VolumeListTest() throws IOException {}
 

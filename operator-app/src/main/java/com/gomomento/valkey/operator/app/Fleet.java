@@ -45,7 +45,7 @@ final class Fleet implements AutoCloseable {
     private final Clock clock;
     private final Map<ClusterKey, Runner> runners = new HashMap<>();
     private final WakePace pace = new WakePace();
-    private final Starts starts;
+    private final FirstSteps starts;
     private boolean closed;
 
     /** See {@link ReconcileLoop#step}. */
@@ -63,7 +63,7 @@ final class Fleet implements AutoCloseable {
             Step loop,
             BiPredicate<ClusterKey, InstantSource> protection,
             Function<ClusterKey, Runnable> sampler,
-            Starts starts,
+            FirstSteps starts,
             Clock clock) {
         this.starts = starts;
         this.protection = protection;

@@ -85,7 +85,7 @@ public final class Main {
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
-        Starts starts = new Starts();
+        FirstSteps starts = new FirstSteps();
         GlideValkeyPort valkey = new GlideValkeyPort(
                 GlideValkeyPort.Settings.DEFAULT,
                 Clock.systemUTC(),

@@ -45,7 +45,8 @@ final class Training {
         try (Fabric8KubernetesPort kubernetes = Fabric8KubernetesPort.connect(config, journal, Clock.systemUTC());
                 GlideValkeyPort valkey = new GlideValkeyPort()) {
             ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, journal, ZoneSpread.BEST_EFFORT);
-            try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new Starts(), Clock.systemUTC())) {
+            try (Fleet fleet =
+                    new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
                 kubernetes.start(fleet::wake);
                 kubernetes.awaitSynced(Duration.ofMillis(500));
                 valkey.observe(List.of(

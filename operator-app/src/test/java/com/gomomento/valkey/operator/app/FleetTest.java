@@ -46,7 +46,7 @@ class FleetTest {
     void aClusterThatIsGoneCausesOneStepForEachWakeUp() throws InterruptedException {
         Empty kubernetes = new Empty();
         ReconcileLoop loop = new ReconcileLoop(kubernetes, new NoServers(), new SlfJournal(), ZoneSpread.BEST_EFFORT);
-        try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new Starts(), Clock.systemUTC())) {
+        try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
             kubernetes.meanwhile = () -> fleet.wake(KEY, "related object updated");
             fleet.wake(KEY, "object updated");
             assertThat(kubernetes.looks.tryAcquire(2, 10, TimeUnit.SECONDS)).isTrue();
@@ -72,7 +72,7 @@ class FleetTest {
             throw new IllegalStateException("a shard without a number");
         };
         ReconcileLoop loop = new ReconcileLoop(kubernetes, new NoServers(), new SlfJournal(), ZoneSpread.BEST_EFFORT);
-        try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new Starts(), Clock.systemUTC())) {
+        try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
             fleet.wake(KEY, "object updated");
             assertThat(kubernetes.looks.tryAcquire(10, TimeUnit.SECONDS))
                     .as("a second step")
@@ -106,7 +106,7 @@ class FleetTest {
             return !key.name().equals("c100");
         };
 
-        try (Fleet fleet = new Fleet(step, protection, _ -> () -> {}, new Starts(), Clock.systemUTC())) {
+        try (Fleet fleet = new Fleet(step, protection, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
             IntStream.range(0, clusters).forEach(i -> fleet.wake(new ClusterKey("shop", "c" + i), "object updated"));
             fleet.wake(new ClusterKey("shop", "c300"), "related object updated");
             allWoken.complete(null);

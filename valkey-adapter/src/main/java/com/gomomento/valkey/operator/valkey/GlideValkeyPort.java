@@ -19,15 +19,15 @@ import com.gomomento.valkey.operator.valkey.access.Certificates;
 import com.gomomento.valkey.operator.valkey.command.StandaloneServers;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
 import com.gomomento.valkey.operator.valkey.failover.Failovers;
-import com.gomomento.valkey.operator.valkey.failover.Lifelines;
+import com.gomomento.valkey.operator.valkey.failover.HeldConnections;
 import com.gomomento.valkey.operator.valkey.read.LoadReader;
 import com.gomomento.valkey.operator.valkey.read.Observer;
 import com.gomomento.valkey.operator.valkey.read.SlotSizesReader;
 import com.gomomento.valkey.operator.valkey.wire.Connections;
 import com.gomomento.valkey.operator.valkey.wire.FanOut;
 import com.gomomento.valkey.operator.valkey.wire.Limits;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
-import com.gomomento.valkey.operator.valkey.wire.Shares;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private final FanOut fanOut;
     private final Observer observer;
     private final ValkeyCommands executor;
-    private final Lifelines lifelines;
+    private final HeldConnections lifelines;
     private final Certificates certificates;
     private final Thread housekeeper;
 
@@ -77,7 +77,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param onHangUp must run the work that it is given for a cluster, for instance inside a span of the log
      */
     public GlideValkeyPort(Settings settings, InstantSource clock, BiConsumer<ClusterKey, Runnable> onHangUp) {
-        this.lifelines = new Lifelines(onHangUp);
+        this.lifelines = new HeldConnections(onHangUp);
         this.limits = new Limits(
                 settings.knock(),
                 settings.observe(),
@@ -205,7 +205,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         }
         return connections
                 .share(target)
-                .take(Shares.Good.LINES, targets.size(), limits.longestAction())
+                .take(NamespaceShares.Good.LINES, targets.size(), limits.longestAction())
                 .map(lines -> {
                     try (lines) {
                         return executor.run(targets, action);

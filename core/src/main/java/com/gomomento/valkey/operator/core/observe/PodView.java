@@ -61,6 +61,9 @@ public record PodView(
         List<Toleration> tolerations,
         PodDetails details) {
 
+    /** The reason that a kubelet gives for a container that it can't find. It has not seen it end. */
+    private static final String NOT_SEEN = "ContainerStatusUnknown";
+
     /** Copies the maps. */
     public PodView {
         Check.notBlank("uid", uid);
@@ -264,6 +267,17 @@ public record PodView(
     /** True if the pod's server has ended for good. {@code restartPolicy: Never} makes these phases final. */
     public boolean finished() {
         return phase == Phase.FAILED || phase == Phase.SUCCEEDED;
+    }
+
+    /**
+     * True if a kubelet saw the pod's server end. The phase alone does not say so: Kubernetes also calls the pods of a deleted Node
+     * object Failed.
+     */
+    public boolean wasSeenToEnd() {
+        return finished()
+                && exit.filter(end ->
+                                end.exitCode().isPresent() && !end.reason().equals(NOT_SEEN))
+                        .isPresent();
     }
 
     /**

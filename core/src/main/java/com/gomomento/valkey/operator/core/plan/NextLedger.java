@@ -21,7 +21,6 @@ import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
 import com.gomomento.valkey.operator.core.plan.status.TimeLeft;
 import com.gomomento.valkey.operator.core.plan.status.VolumeHealth;
-import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -155,8 +154,7 @@ final class NextLedger {
                             member.name(),
                             new Ledger.End(
                                     pod.uid(),
-                                    Suspect.wasSeenToEnd(pod)
-                                            || situation.missing().hasEndedWithoutPod(member)),
+                                    pod.wasSeenToEnd() || situation.missing().hasEndedWithoutPod(member)),
                             (known, now) -> known.finished() && known.podUid().equals(now.podUid()) ? known : now));
         }
         return endings;

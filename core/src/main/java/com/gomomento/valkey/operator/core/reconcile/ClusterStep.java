@@ -145,14 +145,14 @@ final class ClusterStep {
 
     /** Returns the outcome of the step if it ends here, because the operator was too slow for these answers. */
     Optional<Outcome> putOff(Observation seen) {
-        return LateLooks.putOff(context, cluster, seen, urgent.noted());
+        return LateObservations.putOff(context, cluster, seen, urgent.noted());
     }
 
     void elect(Observation seen) {
         standalone.ifPresent(StandaloneShard::endSuperseded);
         urgent.watch(seen);
         valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
-        ledger = LateLooks.forget(urgent.noted());
+        ledger = LateObservations.forget(urgent.noted());
     }
 
     Observation keepAccess(Observation seen) {

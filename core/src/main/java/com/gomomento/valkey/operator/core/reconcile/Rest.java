@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
-import com.gomomento.valkey.operator.core.reconcile.step.Steadiness;
+import com.gomomento.valkey.operator.core.reconcile.step.SteadyReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -44,7 +44,7 @@ public final class Rest {
                 && cluster.published().equals(Optional.of(plan.status()))
                 && outcome.requeueAfter().equals(RestPace.USUAL)
                 && !outcome.ledger().preventsRest()
-                && Steadiness.isCalm(observation.reports())
+                && SteadyReports.isCalm(observation.reports())
                 && !cluster.view().backups().hasWork()
                 && cluster.view()
                         .aclFile()
@@ -80,7 +80,7 @@ public final class Rest {
     /** True if the servers say what they said for the last plan. */
     boolean hasHeard(Observation seen, Instant now) {
         return lasting(now)
-                .filter(last -> Steadiness.holds(last.observation().reports(), seen.reports()))
+                .filter(last -> SteadyReports.holds(last.observation().reports(), seen.reports()))
                 .isPresent();
     }
 

@@ -24,9 +24,6 @@ import java.util.TreeSet;
  * @param members the names of all members that answered, by node id
  */
 public record Suspect(NodeName name, NodeId id, SortedSet<NodeName> siblings, SortedMap<NodeId, NodeName> members) {
-    /** The reason that a kubelet gives for a container that it can't find. It has not seen it end. */
-    private static final String NOT_SEEN = "ContainerStatusUnknown";
-
     /** Copies the collections. */
     public Suspect {
         siblings = Collections.unmodifiableSortedSet(new TreeSet<>(siblings));
@@ -53,15 +50,8 @@ public record Suspect(NodeName name, NodeId id, SortedSet<NodeName> siblings, So
         return new Suspect(name, id, siblings, members);
     }
 
-    /**
-     * True if a kubelet saw the pod's server end. The phase alone does not say so: Kubernetes also calls the pods of a deleted Node
-     * object Failed.
-     */
+    /** Returns {@link PodView#wasSeenToEnd}. */
     public static boolean wasSeenToEnd(PodView pod) {
-        return pod.finished()
-                && pod.exit()
-                        .filter(exit ->
-                                exit.exitCode().isPresent() && !exit.reason().equals(NOT_SEEN))
-                        .isPresent();
+        return pod.wasSeenToEnd();
     }
 }

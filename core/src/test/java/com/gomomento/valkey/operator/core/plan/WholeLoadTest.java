@@ -5,7 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -95,7 +95,7 @@ class WholeLoadTest {
     @Test
     void aSoundFileIsNeverSaidToNeedARepair() {
         assertThat(
-                        LastWords.lastLine(
+                        ServerExit.lastLine(
                                 "7:M 29 Dec 2026 10:57:36.181 # Bad file format reading the append only file appendonly.aof.1.base.rdb: "
                                         + "make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>"))
                 .endsWith("appendonly.aof.1.base.rdb; a newer Valkey may have written it");

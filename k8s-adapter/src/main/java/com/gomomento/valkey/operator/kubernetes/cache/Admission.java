@@ -5,10 +5,10 @@ import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Account;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Charge;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Purpose;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Rank;
+import com.gomomento.valkey.operator.kubernetes.http.HeapSize;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.http.Weight;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -174,7 +174,7 @@ public final class Admission {
     }
 
     private static Rank rank(Cached<?> object, Optional<Charge> before) {
-        if (object.value() instanceof Readers.ClusterSeen cluster
+        if (object.value() instanceof MirrorEntries.ClusterSeen cluster
                 && Mirror.readable(cluster.declaration())
                         .flatMap(ClusterDeclaration::formedAt)
                         .isEmpty()) {
@@ -188,7 +188,7 @@ public final class Admission {
                 .map(cluster -> Math.clamp(cluster.shards() * (1L + cluster.replicasPerShard()), 0, MOST_PER_CLUSTER))
                 .orElse(0);
         return PER_SLOT
-                + Weight.of(object)
+                + HeapSize.of(object)
                 + members * PER_DECLARED_MEMBER
                 + (kind == ResourceKind.CLUSTER ? PER_CLUSTER : 0)
                 + (kind == ResourceKind.POD ? PER_POD : 0);
@@ -196,9 +196,9 @@ public final class Admission {
 
     private long copied(Cached<?> object) {
         return kind == ResourceKind.SECRET
-                ? COPIES * Weight.of(object.value())
+                ? COPIES * HeapSize.of(object.value())
                 : declaration(object)
-                        .map(cluster -> COPIES * Weight.of(cluster)
+                        .map(cluster -> COPIES * HeapSize.of(cluster)
                                 + cluster.acl().stream()
                                         .mapToLong(user -> (long) PER_PERMISSION
                                                 * user.permissions().size())
@@ -207,7 +207,7 @@ public final class Admission {
     }
 
     private static Optional<ClusterDeclaration> declaration(Cached<?> object) {
-        return object.value() instanceof Readers.ClusterSeen cluster
+        return object.value() instanceof MirrorEntries.ClusterSeen cluster
                 ? Mirror.readable(cluster.declaration())
                 : Optional.empty();
     }

@@ -23,7 +23,7 @@ public record Cached<T>(
         Optional<Owner> owner,
         T value,
         Optional<String> incomplete,
-        Optional<Common> common) {
+        Optional<CommonFields> common) {
 
     /** A ValkeyCluster, as named in an owner reference. */
     public record Owner(String uid, String name) {}
@@ -37,7 +37,7 @@ public record Cached<T>(
                 owner,
                 value,
                 incomplete,
-                Common.of(kind, object));
+                CommonFields.of(kind, object));
     }
 
     /** Returns a copy with a smaller value. */
@@ -47,7 +47,7 @@ public record Cached<T>(
 
     /** Returns the object as a leftover, if it is one. */
     public Optional<Leftovers.Seen> leftover() {
-        return common.flatMap(Common::leftover);
+        return common.flatMap(CommonFields::leftover);
     }
 
     /** The ValkeyCluster that controls {@code object}. Other owner references are ignored. */

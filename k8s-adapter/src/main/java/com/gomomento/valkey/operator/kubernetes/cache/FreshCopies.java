@@ -7,10 +7,10 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.Lists;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
 import java.net.URLEncoder;
@@ -25,9 +25,9 @@ public final class FreshCopies {
 
     private final ApiServer api;
     private final Mirror mirror;
-    private final Pace pace;
+    private final CallTimeouts pace;
 
-    public FreshCopies(ApiServer api, Mirror mirror, Pace pace) {
+    public FreshCopies(ApiServer api, Mirror mirror, CallTimeouts pace) {
         this.api = api;
         this.mirror = mirror;
         this.pace = pace;

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /**
  * Remembers for which clusters the mirror of one kind lacks objects, so that these are never taken for gone. It doesn't remember
- * the objects, because their number has no limit. A gap ends when {@code Recount} has listed the namespace without leaving out
+ * the objects, because their number has no limit. A gap ends when {@code Relisting} has listed the namespace without leaving out
  * any object of the cluster. All times are in {@link System#nanoTime}.
  */
 public final class Gaps {

@@ -4,12 +4,12 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.kubernetes.cache.Deletions.Gone;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
-import com.gomomento.valkey.operator.kubernetes.http.Intake;
+import com.gomomento.valkey.operator.kubernetes.http.DecodeLimits;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.write.StrayPods;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ public final class KindCache<T> {
     private volatile String path;
     private final Optional<String> selector;
     private final TreeMap<ObjectName, Slot<T>> slots = new TreeMap<>();
-    private final Intake intake;
+    private final DecodeLimits intake;
     private final Admission admission;
 
     private final Index<T> byOwner = new Index<>(object -> object.owner().map(Cached.Owner::uid));
@@ -85,7 +85,7 @@ public final class KindCache<T> {
         this(
                 kind,
                 reader,
-                Intake.USUAL,
+                DecodeLimits.USUAL,
                 admission,
                 kind.path(),
                 kind.labelSelector()
@@ -93,7 +93,7 @@ public final class KindCache<T> {
     }
 
     /** Creates an empty mirror of a single object, whatever its labels. The reader must keep its value within a budget. */
-    public KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only, Intake intake) {
+    public KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only, DecodeLimits intake) {
         this(
                 kind,
                 reader,
@@ -106,7 +106,7 @@ public final class KindCache<T> {
     private KindCache(
             ResourceKind kind,
             Function<KubeObject, T> reader,
-            Intake intake,
+            DecodeLimits intake,
             Admission admission,
             String path,
             Optional<String> selector) {
@@ -128,7 +128,7 @@ public final class KindCache<T> {
         byValue = new Index<>(object -> key.apply(object.value()));
     }
 
-    public Intake intake() {
+    public DecodeLimits intake() {
         return intake;
     }
 
@@ -190,7 +190,7 @@ public final class KindCache<T> {
     }
 
     public Cached<T> read(KubeObject object) {
-        return Cached.of(kind, object, reader.apply(object), Readers.incomplete(kind, object));
+        return Cached.of(kind, object, reader.apply(object), MirrorEntries.incomplete(kind, object));
     }
 
     public synchronized Optional<Cached<T>> get(ObjectName name) {

@@ -4,10 +4,10 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.WatchHealth;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.JsonReader;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.Lists;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
 import com.gomomento.valkey.operator.kubernetes.http.WatchStream;
@@ -47,7 +47,7 @@ public final class KindWatch<T> implements Runnable {
     private final Predicate<Cached<T>> keeps;
     private final Journal journal;
     private final InstantSource clock;
-    private final Pace pace;
+    private final CallTimeouts pace;
     private final Lists lists;
     private final CountDownLatch synced = new CountDownLatch(1);
     private volatile Trouble trouble = Trouble.NONE;
@@ -86,7 +86,7 @@ public final class KindWatch<T> implements Runnable {
             Predicate<Cached<T>> keeps,
             Journal journal,
             InstantSource clock,
-            Pace pace) {
+            CallTimeouts pace) {
         this.kind = cache.kind();
         this.api = api;
         this.cache = cache;

@@ -13,11 +13,11 @@ import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.BackupNotes;
-import com.gomomento.valkey.operator.kubernetes.objects.Claims;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.LabelSelector;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.MoverReader;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public final class Mirror {
     public static final String TARGET = "operator.kubernetes";
 
     public final Budgets memory;
-    public final KindCache<Readers.ClusterSeen> clusters;
+    public final KindCache<MirrorEntries.ClusterSeen> clusters;
     public final KindCache<Decoded<NodeRecord>> nodes;
     final KindCache<Catalog.Entry<Catalog.Config>> configs;
     final KindCache<Catalog.Entry<Catalog.Image>> images;
@@ -49,12 +49,12 @@ public final class Mirror {
     public final KindCache<Decoded<PodView>> pods;
     public final KindCache<Decoded<Backup>> backups;
     public final KindCache<MoverReader.Seen> movers;
-    public final KindCache<Claims.Seen> claims;
-    final KindCache<Readers.ServiceSeen> services;
+    public final KindCache<VolumeClaimManifests.Seen> claims;
+    final KindCache<MirrorEntries.ServiceSeen> services;
     final KindCache<Optional<ClientManifests.Read>> slices;
-    public final KindCache<Readers.ConfigMapSeen> configMaps;
-    public final KindCache<Readers.SecretSeen> secrets;
-    final KindCache<Readers.BudgetSeen> budgets;
+    public final KindCache<MirrorEntries.ConfigMapSeen> configMaps;
+    public final KindCache<MirrorEntries.SecretSeen> secrets;
+    final KindCache<MirrorEntries.BudgetSeen> budgets;
 
     final KindCache<LabelSelector> otherBudgets;
     private final KindCache<Machine> machines;
@@ -70,25 +70,25 @@ public final class Mirror {
 
     public Mirror(Budgets memory) {
         this.memory = memory;
-        clusters = cache(ResourceKind.CLUSTER, Readers::cluster);
-        nodes = cache(ResourceKind.NODE, Readers::node);
-        configs = cache(ResourceKind.CONFIG, Readers::config);
-        images = cache(ResourceKind.IMAGE, Readers::image);
-        roles = cache(ResourceKind.ROLE, Readers::role);
-        pods = cache(ResourceKind.POD, Readers::pod);
+        clusters = cache(ResourceKind.CLUSTER, MirrorEntries::cluster);
+        nodes = cache(ResourceKind.NODE, MirrorEntries::node);
+        configs = cache(ResourceKind.CONFIG, MirrorEntries::config);
+        images = cache(ResourceKind.IMAGE, MirrorEntries::image);
+        roles = cache(ResourceKind.ROLE, MirrorEntries::role);
+        pods = cache(ResourceKind.POD, MirrorEntries::pod);
         backups = cache(ResourceKind.BACKUP, BackupNotes::read);
         movers = cache(ResourceKind.MOVER, MoverReader::read);
-        claims = cache(ResourceKind.CLAIM, Claims::read);
-        services = cache(ResourceKind.SERVICE, Readers::service);
+        claims = cache(ResourceKind.CLAIM, VolumeClaimManifests::read);
+        services = cache(ResourceKind.SERVICE, MirrorEntries::service);
         slices = cache(ResourceKind.ENDPOINT_SLICE, ClientManifests::slice);
-        configMaps = cache(ResourceKind.CONFIG_MAP, Readers::configMap);
-        secrets = cache(ResourceKind.SECRET, Readers::secret);
-        budgets = cache(ResourceKind.DISRUPTION_BUDGET, Readers::budget);
+        configMaps = cache(ResourceKind.CONFIG_MAP, MirrorEntries::configMap);
+        secrets = cache(ResourceKind.SECRET, MirrorEntries::secret);
+        budgets = cache(ResourceKind.DISRUPTION_BUDGET, MirrorEntries::budget);
         otherBudgets = cache(ResourceKind.OTHER_BUDGET, LabelSelector::ofBudget);
-        machines = cache(ResourceKind.MACHINE, Readers::machine);
-        clusters.reduceBy(Readers.ClusterSeen::withoutSpec);
+        machines = cache(ResourceKind.MACHINE, MirrorEntries::machine);
+        clusters.reduceBy(MirrorEntries.ClusterSeen::withoutSpec);
         backups.indexBy(backup -> readable(backup).map(Backup::clusterRef));
-        claims.indexBy(Claims.Seen::cluster);
+        claims.indexBy(VolumeClaimManifests.Seen::cluster);
         pods.indexBy(pod -> readable(pod).flatMap(view -> view.details().volume()));
     }
 
@@ -106,9 +106,9 @@ public final class Mirror {
     /** Returns the objects by which clients find this cluster. */
     public ClientObjects clientObjects(ClusterDeclaration cluster) {
         return ClientObjects.of(Stream.of(
-                        clientObjects(services, Readers.ServiceSeen::forClients, cluster),
+                        clientObjects(services, MirrorEntries.ServiceSeen::forClients, cluster),
                         clientObjects(slices, Function.identity(), cluster),
-                        clientObjects(configMaps, Readers.ConfigMapSeen::forClients, cluster))
+                        clientObjects(configMaps, MirrorEntries.ConfigMapSeen::forClients, cluster))
                 .flatMap(Function.identity())
                 .toList());
     }
@@ -233,7 +233,7 @@ public final class Mirror {
     }
 
     /** Returns the claims that name this cluster, whoever owns them. See {@link #gapInClaims}. */
-    public List<Cached<Claims.Seen>> claimsOf(ClusterKey key) {
+    public List<Cached<VolumeClaimManifests.Seen>> claimsOf(ClusterKey key) {
         return claims.indexed(key.namespace(), key.name());
     }
 

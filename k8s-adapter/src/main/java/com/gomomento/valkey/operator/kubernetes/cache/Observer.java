@@ -24,8 +24,8 @@ import com.gomomento.valkey.operator.core.rollout.Hold;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import java.util.Collection;
@@ -62,7 +62,7 @@ public final class Observer {
     }
 
     public Snapshot observe(ClusterKey key) {
-        Optional<Cached<Readers.ClusterSeen>> cluster = mirror.clusters.get(ObjectName.of(key));
+        Optional<Cached<MirrorEntries.ClusterSeen>> cluster = mirror.clusters.get(ObjectName.of(key));
         return cluster.<Snapshot>map(found -> switch (found.value().declaration()) {
                     case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration) ->
                         present(declaration, found);
@@ -74,9 +74,9 @@ public final class Observer {
                 });
     }
 
-    private Snapshot present(ClusterDeclaration declaration, Cached<Readers.ClusterSeen> cluster) {
+    private Snapshot present(ClusterDeclaration declaration, Cached<MirrorEntries.ClusterSeen> cluster) {
         String uid = declaration.uid();
-        Readers.ClusterSeen seen = cluster.value();
+        MirrorEntries.ClusterSeen seen = cluster.value();
         try {
             refuse(cluster.incomplete());
             refuse(mirror.gap(declaration));
@@ -105,19 +105,23 @@ public final class Observer {
                                     mirror.configMaps,
                                     Names.serverConfig(declaration.key()),
                                     uid,
-                                    Readers.ConfigMapSeen::serverConfig),
+                                    MirrorEntries.ConfigMapSeen::serverConfig),
                             credentialsInUse(mirror, known, declaration),
                             stored.isPresent(),
                             accessFile(mirror, declaration),
                             own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
-                                    .map(Readers.BudgetSeen::minAvailable)
+                                    .map(MirrorEntries.BudgetSeen::minAvailable)
                                     .orElse(OptionalInt.empty()),
-                            own(mirror.secrets, Names.rotation(declaration.key()), uid, Readers.SecretSeen::rotation),
+                            own(
+                                    mirror.secrets,
+                                    Names.rotation(declaration.key()),
+                                    uid,
+                                    MirrorEntries.SecretSeen::rotation),
                             own(
                                     mirror.secrets,
                                     Names.certificates(declaration.key()),
                                     uid,
-                                    Readers.SecretSeen::certificates),
+                                    MirrorEntries.SecretSeen::certificates),
                             new Surroundings(
                                     mirror.machines(),
                                     otherBudgets(declaration, pods.values()),
@@ -160,7 +164,7 @@ public final class Observer {
     }
 
     /** Returns what the ValkeyCluster says beyond its declaration. */
-    public static Tenant tenant(Readers.ClusterSeen seen) {
+    public static Tenant tenant(MirrorEntries.ClusterSeen seen) {
         Tenant tenant = seen.unreadUsers().map(Tenant.UNKNOWN::withUnreadUsers).orElse(Tenant.UNKNOWN);
         return ShardFields.of(seen.resource())
                 .autoscaling()
@@ -191,12 +195,13 @@ public final class Observer {
             Mirror mirror, KnownCredentials known, ClusterDeclaration owner) {
         return credentials(mirror, owner)
                 .or(() -> known.of(owner.key(), owner.uid()))
-                .or(() -> own(mirror.secrets, Names.access(owner.key()), owner.uid(), Readers.SecretSeen::credentials));
+                .or(() -> own(
+                        mirror.secrets, Names.access(owner.key()), owner.uid(), MirrorEntries.SecretSeen::credentials));
     }
 
     /** The internal users' passwords in the {@code -internal} Secret. */
     public static Optional<Credentials> credentials(Mirror mirror, ClusterDeclaration owner) {
-        return own(mirror.secrets, Names.credentials(owner.key()), owner.uid(), Readers.SecretSeen::credentials);
+        return own(mirror.secrets, Names.credentials(owner.key()), owner.uid(), MirrorEntries.SecretSeen::credentials);
     }
 
     /**
@@ -207,13 +212,13 @@ public final class Observer {
         Optional<Credentials> passwords = credentials(mirror, owner);
         // A rotation rewrites the files anyway. The history of the users' passwords must not be hidden until then.
         Optional<Credentials> previous = own(
-                        mirror.secrets, Names.rotation(owner.key()), owner.uid(), Readers.SecretSeen::rotation)
+                        mirror.secrets, Names.rotation(owner.key()), owner.uid(), MirrorEntries.SecretSeen::rotation)
                 .map(Rotation::previous);
         return own(mirror.secrets, Names.access(owner.key()), owner.uid(), Optional::of)
                 .filter(secret -> passwords.isEmpty()
                         || secret.credentials().equals(passwords)
                         || (previous.isPresent() && secret.credentials().equals(previous)))
-                .flatMap(Readers.SecretSeen::aclFile);
+                .flatMap(MirrorEntries.SecretSeen::aclFile);
     }
 
     private static <T> SortedMap<NodeName, T> members(KindCache<Decoded<T>> cache, ClusterDeclaration cluster) {

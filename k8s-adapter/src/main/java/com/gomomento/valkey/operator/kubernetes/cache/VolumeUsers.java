@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.kubernetes.cache;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.objects.Claims;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ public final class VolumeUsers {
     /** Returns the cluster that is named in the labels of a claim, or of a server's pod that has a claim. */
     public static Optional<ObjectName> clusterOf(Cached<?> object) {
         Optional<String> name = switch (object.value()) {
-            case Claims.Seen claim -> claim.cluster();
+            case VolumeClaimManifests.Seen claim -> claim.cluster();
             case Decoded.Usable<?>(PodView pod) ->
                 pod.details().volume().map(_ -> pod.labels().getOrDefault(Markers.INSTANCE, ""));
             default -> Optional.empty();

@@ -60,9 +60,9 @@ public final class ApiServer implements AutoCloseable {
     private final HttpClient http;
     private final String server;
     private final Duration deadline;
-    private final Turns turns = new Turns(CALLS_IN_FLIGHT, CALLS_PER_NAMESPACE);
+    private final ConcurrentCalls turns = new ConcurrentCalls(CALLS_IN_FLIGHT, CALLS_PER_NAMESPACE);
 
-    public ApiServer(Config config, Pace pace) {
+    public ApiServer(Config config, CallTimeouts pace) {
         config.setHttp2Disable(true);
         config.setRequestRetryBackoffLimit(0);
         this.http = new LightHttpClientFactory()
@@ -80,22 +80,22 @@ public final class ApiServer implements AutoCloseable {
 
     /** Reads {@code path}, which may have a query string. */
     public Answer get(String path) {
-        return get(path, Intake.USUAL);
+        return get(path, DecodeLimits.USUAL);
     }
 
     /** Reads {@code path}, and decodes only so much of the answer. */
-    public Answer get(String path, Intake intake) {
+    public Answer get(String path, DecodeLimits intake) {
         return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, JSON);
     }
 
     /** Reads only the metadata of one object, however large its content is. */
-    public Answer metadata(String path, Intake intake) {
+    public Answer metadata(String path, DecodeLimits intake) {
         return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, METADATA_ONLY);
     }
 
     /** Returns a reader of lists that waits as long as other calls do. */
     public Lists lists() {
-        return new Lists(this, Intake.USUAL, deadline);
+        return new Lists(this, DecodeLimits.USUAL, deadline);
     }
 
     /** Creates an object. */
@@ -108,7 +108,8 @@ public final class ApiServer implements AutoCloseable {
      * waiting, because the reason for the deletion may no longer hold.
      */
     public Answer delete(String path, Map<String, ?> body) {
-        return call(withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), Intake.USUAL, JSON);
+        return call(
+                withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), DecodeLimits.USUAL, JSON);
     }
 
     /** Changes only the fields in {@code body}: a JSON merge patch (RFC 7386). */
@@ -190,10 +191,11 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private Answer call(HttpRequest.Builder builder, String path) {
-        return call(builder, path, LONGEST_CALL, Intake.USUAL, JSON);
+        return call(builder, path, LONGEST_CALL, DecodeLimits.USUAL, JSON);
     }
 
-    private Answer call(HttpRequest.Builder builder, String path, Duration longest, Intake intake, String accept) {
+    private Answer call(
+            HttpRequest.Builder builder, String path, Duration longest, DecodeLimits intake, String accept) {
         HttpRequest request = builder.uri(address(path))
                 .header("Accept", accept)
                 .timeout(longest.toMillis(), TimeUnit.MILLISECONDS)
@@ -209,7 +211,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private Answer exchange(HttpRequest request, Intake intake) throws InterruptedException {
+    private Answer exchange(HttpRequest request, DecodeLimits intake) throws InterruptedException {
         long end = System.nanoTime() + deadline.toNanos();
         WatchStream stream = new WatchStream();
         CompletableFuture<HttpResponse<AsyncBody>> opening = open(request, stream);
@@ -260,7 +262,7 @@ public final class ApiServer implements AutoCloseable {
      */
     private KubeObject error(WatchStream answer) {
         try (answer) {
-            return JsonReader.object(answer.bytes(System.nanoTime() + deadline.toNanos()), Intake.USUAL);
+            return JsonReader.object(answer.bytes(System.nanoTime() + deadline.toNanos()), DecodeLimits.USUAL);
         } catch (IOException e) {
             return new KubeObject(Map.of());
         }
@@ -270,7 +272,7 @@ public final class ApiServer implements AutoCloseable {
      * Reads an answer. One that is not JSON comes from a proxy. Below code 500 it counts as no answer, because a
      * proxy's 404 does not mean that the object is missing.
      */
-    private static Answer answer(int code, InputStream text, Intake intake) throws IOException {
+    private static Answer answer(int code, InputStream text, DecodeLimits intake) throws IOException {
         try {
             Answer reply = new Answer.Reply(code, JsonReader.object(text, intake));
             // Only a connection whose answer was read to its end is used again.

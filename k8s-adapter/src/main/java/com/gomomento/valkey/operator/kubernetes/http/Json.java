@@ -27,7 +27,8 @@ public final class Json {
      * @throws IOException if the text is not a JSON object
      */
     public static Map<String, Object> read(byte[] text) throws IOException {
-        return JsonReader.object(new ByteArrayInputStream(text), Intake.USUAL).fields();
+        return JsonReader.object(new ByteArrayInputStream(text), DecodeLimits.USUAL)
+                .fields();
     }
 
     /**

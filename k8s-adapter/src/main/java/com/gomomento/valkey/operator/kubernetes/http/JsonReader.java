@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 /**
- * Reads Kubernetes objects into maps and lists while they arrive, within the limits of an {@link Intake}. No valid JSON makes
+ * Reads Kubernetes objects into maps and lists while they arrive, within the limits of an {@link DecodeLimits}. No valid JSON makes
  * it fail, because one object would then hide the objects of all namespaces. A field such as {@code spec.acl} that is too large
  * is left out as a whole, and {@link KubeObject#leftOut} names it.
  */
@@ -48,7 +48,7 @@ public final class JsonReader implements AutoCloseable {
                     .build())
             .build();
 
-    private final Intake intake;
+    private final DecodeLimits intake;
     private final ClippedTexts texts;
     private final JsonParser parser;
 
@@ -68,28 +68,28 @@ public final class JsonReader implements AutoCloseable {
         T from(JsonReader reader) throws IOException;
     }
 
-    private JsonReader(InputStream json, Intake intake) throws IOException {
+    private JsonReader(InputStream json, DecodeLimits intake) throws IOException {
         this.intake = intake;
         this.texts = new ClippedTexts(json, intake.longestText());
         this.parser = FACTORY.createParser(texts);
     }
 
     /** Reads one object. */
-    static KubeObject object(InputStream json, Intake intake) throws IOException {
+    static KubeObject object(InputStream json, DecodeLimits intake) throws IOException {
         return read(json, intake, "the answer is not a JSON object", JsonReader::resource);
     }
 
     /** Reads one event of a watch: its {@code type} and its {@code object}. */
-    public static KubeObject event(InputStream json, Intake intake) throws IOException {
+    public static KubeObject event(InputStream json, DecodeLimits intake) throws IOException {
         return read(json, intake, "the watch sent an event that is not JSON", reader -> reader.envelope(_ -> {}));
     }
 
     /** Reads a list. Each item goes to {@code items} as soon as it is read. Returns the other fields of the list. */
-    static KubeObject list(InputStream json, Intake intake, Consumer<KubeObject> items) throws IOException {
+    static KubeObject list(InputStream json, DecodeLimits intake, Consumer<KubeObject> items) throws IOException {
         return read(json, intake, "the answer is incomplete or not a JSON list", reader -> reader.envelope(items));
     }
 
-    private static <T> T read(InputStream json, Intake intake, String otherwise, Reading<T> reading)
+    private static <T> T read(InputStream json, DecodeLimits intake, String otherwise, Reading<T> reading)
             throws IOException {
         try (JsonReader reader = new JsonReader(json, intake)) {
             if (reader.parser.nextToken() != JsonToken.START_OBJECT) {
@@ -167,7 +167,7 @@ public final class JsonReader implements AutoCloseable {
     private void field(Map<String, Object> fields, String prefix, String name, List<String> leftOut)
             throws IOException {
         long before = room;
-        charge(name, Weight.ENTRY);
+        charge(name, HeapSize.ENTRY);
         Optional<Object> value = value(0);
         if (room >= 0) {
             value.ifPresent(found -> fields.put(name, found));
@@ -183,7 +183,7 @@ public final class JsonReader implements AutoCloseable {
     private List<Object> owners() throws IOException {
         List<Object> owners = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            room = Weight.ENTRY * 200L;
+            room = HeapSize.ENTRY * 200L;
             value(0).filter(owner -> room >= 0
                             && (owners.size() < MOST_NAMED
                                     || (owner instanceof Map<?, ?> map && Boolean.TRUE.equals(map.get("controller")))))
@@ -194,7 +194,7 @@ public final class JsonReader implements AutoCloseable {
 
     /** Reads the value at the present token. Empty for null, and if there is no room. */
     private Optional<Object> value(int depth) throws IOException {
-        room = depth > DEEPEST ? -1 : room - Weight.OBJECT;
+        room = depth > DEEPEST ? -1 : room - HeapSize.OBJECT;
         if (room < 0) {
             parser.skipChildren();
             return Optional.empty();
@@ -215,9 +215,9 @@ public final class JsonReader implements AutoCloseable {
 
     private Map<String, Object> map(int depth) throws IOException {
         Map<String, Object> map = new LinkedHashMap<>();
-        room -= Weight.ENTRY;
+        room -= HeapSize.ENTRY;
         while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = charge(name(), Weight.ENTRY);
+            String name = charge(name(), HeapSize.ENTRY);
             parser.nextToken();
             value(depth + 1).ifPresent(value -> map.put(name, value));
         }

@@ -20,11 +20,11 @@ public final class Lists {
     private static final String PAGE = "limit=100";
 
     private final ApiServer api;
-    private final Intake intake;
+    private final DecodeLimits intake;
     private final Duration patience;
     private boolean paged;
 
-    public Lists(ApiServer api, Intake intake, Duration patience) {
+    public Lists(ApiServer api, DecodeLimits intake, Duration patience) {
         this.api = api;
         this.intake = intake;
         this.patience = patience;

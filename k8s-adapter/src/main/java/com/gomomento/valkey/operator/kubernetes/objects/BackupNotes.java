@@ -40,7 +40,7 @@ public final class BackupNotes {
 
     /** Reads a ValkeyBackup. If it has no status, the one in its annotation counts. */
     public static Decoded<Backup> read(KubeObject object) {
-        Decoded<Backup> decoded = Readers.backup(object);
+        Decoded<Backup> decoded = MirrorEntries.backup(object);
         if (!(decoded instanceof Decoded.Usable<Backup>(Backup backup))) {
             return decoded;
         }
@@ -80,7 +80,7 @@ public final class BackupNotes {
                     object.at("spec").fields(),
                     "status",
                     note.at("status").fields()));
-            return Readers.backup(copy) instanceof Decoded.Usable<Backup>(Backup backup)
+            return MirrorEntries.backup(copy) instanceof Decoded.Usable<Backup>(Backup backup)
                             && backup.isGood()
                             && backup.name().equals(object.objectName().name())
                     ? Optional.of(backup)

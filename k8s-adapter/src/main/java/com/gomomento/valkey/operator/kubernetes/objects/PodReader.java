@@ -67,7 +67,7 @@ final class PodReader {
                 annotations,
                 PodSizing.read(pod),
                 tolerations(pod.at("spec")),
-                PodSizing.details(pod).withVolume(Claims.mountedBy(pod)));
+                PodSizing.details(pod).withVolume(VolumeClaimManifests.mountedBy(pod)));
     }
 
     /**

@@ -23,7 +23,7 @@ final class ReaderPods {
         KubeObject container = PodReader.container(status, "containerStatuses", VolumePods.READ);
         Optional<String> result = result(status, container.at("state", "terminated"));
         try {
-            return Claims.mountedBy(pod)
+            return VolumeClaimManifests.mountedBy(pod)
                     .filter(claim ->
                             VolumeReader.nameOf(claim).equals(pod.objectName().name()))
                     .map(claim -> new VolumeReader(

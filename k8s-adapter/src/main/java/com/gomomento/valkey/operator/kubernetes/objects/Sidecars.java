@@ -19,7 +19,7 @@ final class Sidecars {
 
     private Sidecars() {}
 
-    /** Adds to a pod's labels and annotations. {@link Stamps} later puts the common ones over these. */
+    /** Adds to a pod's labels and annotations. {@link NewObjectMetadata} later puts the common ones over these. */
     static void optOut(ClusterDeclaration owner, Map<String, String> labels, Map<String, String> annotations) {
         Map<String, String> common = owner.details().conventions().common().annotations();
         ANNOTATIONS.forEach(annotations::putIfAbsent);

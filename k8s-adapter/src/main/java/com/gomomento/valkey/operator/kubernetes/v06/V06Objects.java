@@ -21,9 +21,9 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
@@ -114,7 +114,7 @@ public final class V06Objects implements AdoptionPort {
                             .orElse("");
             Map<String, String> passwords = running.isEmpty()
                     ? Map.of()
-                    : Readers.wholeSecret(calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster))
+                    : MirrorEntries.wholeSecret(calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster))
                             .data();
             Tenant tenant = Observer.tenant(mirror.clusters
                     .get(ObjectName.of(cluster.key()))

@@ -9,9 +9,9 @@ import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
     public Optional<SecretText> replicationPassword(ClusterDeclaration cluster) {
         try {
             KubeObject secret = calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster);
-            return Optional.ofNullable(Readers.wholeSecret(secret).data().get("repl-password"))
+            return Optional.ofNullable(MirrorEntries.wholeSecret(secret).data().get("repl-password"))
                     .map(SecretText::of);
         } catch (V06Calls.Failure e) {
             return Optional.empty();

@@ -10,13 +10,13 @@ import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
 import com.gomomento.valkey.operator.kubernetes.cache.KindWatch;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
-import com.gomomento.valkey.operator.kubernetes.http.Intake;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
+import com.gomomento.valkey.operator.kubernetes.http.DecodeLimits;
+import com.gomomento.valkey.operator.kubernetes.http.HeapSize;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.http.Weight;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -63,7 +63,7 @@ final class NamedSecret implements AutoCloseable {
                 key.kind(),
                 this::read,
                 key.name(),
-                key.withAuthorities() ? Intake.ofAuthorities(key.keys()) : Intake.ofSecret(key.keys()));
+                key.withAuthorities() ? DecodeLimits.ofAuthorities(key.keys()) : DecodeLimits.ofSecret(key.keys()));
     }
 
     /** Takes its place in the budget. Returns a sentence if there is none. */
@@ -98,7 +98,7 @@ final class NamedSecret implements AutoCloseable {
         return cache.get(key.name()).map(Cached::value);
     }
 
-    void watch(ApiServer api, Journal journal, InstantSource clock, Pace pace) {
+    void watch(ApiServer api, Journal journal, InstantSource clock, CallTimeouts pace) {
         watch = Optional.of(Thread.ofVirtual()
                 .name("kubernetes-watch-" + key.name().name())
                 .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, pace)));
@@ -147,8 +147,8 @@ final class NamedSecret implements AutoCloseable {
                     large.get() + " of " + key
                             + " is too large to be read; allowed is 16 KiB for a password, 64 KiB for a TLS file, 512 KiB for CAs and 256 KiB for all other named keys");
         }
-        Catalog.Secret data = key.kind() == ResourceKind.SECRET ? Readers.wholeSecret(secret) : asSecret(secret);
-        long bytes = Weight.of(data);
+        Catalog.Secret data = key.kind() == ResourceKind.SECRET ? MirrorEntries.wholeSecret(secret) : asSecret(secret);
+        long bytes = HeapSize.of(data);
         return charge(key.withAuthorities() && bytes > LARGEST_WITHOUT_BUNDLE ? COPIES_OF_A_BUNDLE * bytes : bytes)
                 .<Decoded<Catalog.Secret>>map(Decoded.Unusable::new)
                 .orElseGet(() -> new Decoded.Usable<>(data));
@@ -166,7 +166,7 @@ final class NamedSecret implements AutoCloseable {
         }
         Budgets.Charge next = new Budgets.Charge(
                 new Budgets.Account(key.name().namespace(), Budgets.Purpose.SECRETS, ""),
-                EMPTY + Weight.of(key) + bytes);
+                EMPTY + HeapSize.of(key) + bytes);
         Optional<String> refusal = budgets.replace(charge, next, Budgets.Rank.NEW);
         charge = refusal.isEmpty() ? Optional.of(next) : charge;
         crowdedOut = refusal.isPresent();

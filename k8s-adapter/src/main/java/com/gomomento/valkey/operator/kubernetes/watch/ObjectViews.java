@@ -12,19 +12,19 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
-import com.gomomento.valkey.operator.kubernetes.cache.Common;
+import com.gomomento.valkey.operator.kubernetes.cache.CommonFields;
 import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Lists;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
 import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
-import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
 import java.net.URLEncoder;
@@ -52,9 +52,9 @@ public final class ObjectViews {
     private final ApiServer api;
     private final Mirror mirror;
     private final Watches watches;
-    private final Pace pace;
+    private final CallTimeouts pace;
 
-    public ObjectViews(ApiServer api, Mirror mirror, Watches watches, Pace pace) {
+    public ObjectViews(ApiServer api, Mirror mirror, Watches watches, CallTimeouts pace) {
         this.api = api;
         this.mirror = mirror;
         this.watches = watches;
@@ -122,7 +122,8 @@ public final class ObjectViews {
         BiConsumer<ResourceKind, Cached<?>> add = (kind, object) -> {
             if (all || object.common().isPresent()) {
                 marked.add(new ObjectView.Marked(
-                        ref(kind, object), object.common().map(Common::marks).orElse(Marks.NONE)));
+                        ref(kind, object),
+                        object.common().map(CommonFields::marks).orElse(Marks.NONE)));
             }
         };
         OWNED.forEach(kind ->
@@ -135,27 +136,30 @@ public final class ObjectViews {
                 .filter(Backup::scheduled)
                 .flatMap(backup -> mirror.backups.get(new ObjectName(key.namespace(), backup.name())).stream())
                 .forEach(backup -> add.accept(ResourceKind.BACKUP, backup));
-        Optional<Cached<Readers.ClusterSeen>> itself = mirror.clusters
+        Optional<Cached<MirrorEntries.ClusterSeen>> itself = mirror.clusters
                 .get(ObjectName.of(key))
                 .filter(found -> found.value().declaration() instanceof Decoded.Usable);
         return view.withObjects(new ObjectView(
-                itself.flatMap(Cached::common).flatMap(Common::createdAt).orElse(Instant.EPOCH),
+                itself.flatMap(Cached::common).flatMap(CommonFields::createdAt).orElse(Instant.EPOCH),
                 itself.flatMap(found -> ShardFields.of(found.value().resource()).autoscaling()),
                 config(cluster)
                         .map(found -> new ObjectView.Config(
                                 ref(ResourceKind.CONFIG_MAP, found),
-                                found.common().flatMap(Common::note))),
+                                found.common().flatMap(CommonFields::note))),
                 marked,
                 left.blank(),
                 left.leftovers()));
     }
 
-    private Optional<Cached<Readers.ConfigMapSeen>> config(ClusterDeclaration cluster) {
+    private Optional<Cached<MirrorEntries.ConfigMapSeen>> config(ClusterDeclaration cluster) {
         return mirror.configMaps.get(Names.serverConfig(cluster.key())).filter(found -> found.ownedBy(cluster.uid()));
     }
 
     private static ObjectRef ref(ResourceKind kind, Cached<?> object) {
         return new ObjectRef(
-                Stamps.kind(kind).orElseThrow(), object.name().name(), object.uid(), object.resourceVersion());
+                NewObjectMetadata.kind(kind).orElseThrow(),
+                object.name().name(),
+                object.uid(),
+                object.resourceVersion());
     }
 }

@@ -9,10 +9,10 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.WakeListener;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
+import com.gomomento.valkey.operator.kubernetes.http.HeapSize;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.http.Weight;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,14 +50,14 @@ public final class ReferencedSecrets implements AutoCloseable {
     private final Budgets budgets;
     private final Journal journal;
     private final InstantSource clock;
-    private final Pace pace;
+    private final CallTimeouts pace;
     private final Map<NamedSecret.Key, NamedSecret> secrets = new HashMap<>();
     private final Map<ClusterKey, Set<NamedSecret>> used = new HashMap<>();
     private final Map<String, Integer> watches = new HashMap<>();
     private final Map<String, Thread> pollers = new ConcurrentHashMap<>();
     private volatile WakeListener listener = (_, _) -> {};
 
-    public ReferencedSecrets(ApiServer api, Budgets budgets, Journal journal, InstantSource clock, Pace pace) {
+    public ReferencedSecrets(ApiServer api, Budgets budgets, Journal journal, InstantSource clock, CallTimeouts pace) {
         this.api = api;
         this.budgets = budgets;
         this.journal = journal;
@@ -98,7 +98,7 @@ public final class ReferencedSecrets implements AutoCloseable {
                     Optional<Decoded<Catalog.Secret>> content = secret.content();
                     if (content.orElse(null) instanceof Decoded.Usable<Catalog.Secret>(Catalog.Secret data)) {
                         found.put(name, data);
-                        bytes += Weight.of(data);
+                        bytes += HeapSize.of(data);
                     } else if (content.orElse(null) instanceof Decoded.Unusable<Catalog.Secret>(String sentence)) {
                         unread.put(name, sentence);
                     }

@@ -12,7 +12,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.Claims;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.write.VolumeWriter;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class VolumeViews {
         }
         // A gap may end or begin while the claims are read.
         Optional<String> gapBefore = mirror.gapInClaims(cluster);
-        SortedMap<String, Cached<Claims.Seen>> claims = new TreeMap<>();
+        SortedMap<String, Cached<VolumeClaimManifests.Seen>> claims = new TreeMap<>();
         mirror.claimsOf(cluster.key()).forEach(claim -> claims.put(claim.name().name(), claim));
         Optional<String> unknown = gapBefore.or(() -> addMounted(claims, view, cluster));
         SortedMap<String, Volume> volumes = new TreeMap<>();
@@ -80,7 +80,7 @@ public final class VolumeViews {
      * @return why it is unknown whether one of them exists
      */
     private Optional<String> addMounted(
-            Map<String, Cached<Claims.Seen>> claims, KubernetesView view, ClusterDeclaration cluster) {
+            Map<String, Cached<VolumeClaimManifests.Seen>> claims, KubernetesView view, ClusterDeclaration cluster) {
         for (PodView pod : view.pods().values()) {
             Optional<String> missing = pod.details().volume().filter(name -> !claims.containsKey(name));
             if (missing.isPresent()) {
@@ -97,7 +97,7 @@ public final class VolumeViews {
     }
 
     private SortedMap<String, VolumeView.Drawback> drawbacks(
-            SortedMap<String, Volume> volumes, Map<String, Cached<Claims.Seen>> claims) {
+            SortedMap<String, Volume> volumes, Map<String, Cached<VolumeClaimManifests.Seen>> claims) {
         SortedMap<String, VolumeView.Drawback> drawbacks = new TreeMap<>();
         volumes.forEach((name, volume) -> {
             if (Objects.requireNonNull(claims.get(name)).value().madeByHand()) {
@@ -109,7 +109,7 @@ public final class VolumeViews {
         return drawbacks;
     }
 
-    private static Optional<String> whyUnreadable(Cached<Claims.Seen> claim) {
+    private static Optional<String> whyUnreadable(Cached<VolumeClaimManifests.Seen> claim) {
         return claim.incomplete()
                 .or(() -> claim.value().volume() instanceof Decoded.Unusable<Volume>(String sentence)
                         ? Optional.of(

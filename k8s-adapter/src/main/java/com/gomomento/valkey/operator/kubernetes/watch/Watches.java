@@ -12,11 +12,11 @@ import com.gomomento.valkey.operator.kubernetes.cache.KindWatch;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.VolumeUsers;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceDecoder;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
@@ -57,17 +57,18 @@ public final class Watches implements AutoCloseable {
     private final StrayPods strayPods;
     private final Journal journal;
     private final SortedMap<ResourceKind, KindWatch<?>> watches = new TreeMap<>();
-    private final Recount recount;
+    private final Relisting recount;
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile boolean startedWithoutClaims;
     private volatile WakeListener listener = (_, _) -> {};
 
-    public Watches(ApiServer api, Mirror mirror, OwnedWriter writer, Journal journal, InstantSource clock, Pace pace) {
+    public Watches(
+            ApiServer api, Mirror mirror, OwnedWriter writer, Journal journal, InstantSource clock, CallTimeouts pace) {
         this.mirror = mirror;
         this.strayPods = new StrayPods(writer, mirror.pods, change -> changed(ResourceKind.POD, change), journal);
         this.journal = journal;
-        this.recount = new Recount(api, mirror, strayPods, this::wakeNamespace, journal, clock, pace);
+        this.recount = new Relisting(api, mirror, strayPods, this::wakeNamespace, journal, clock, pace);
         for (ResourceKind kind : ResourceKind.values()) {
             watches.put(kind, watch(mirror.of(kind), api, clock, pace));
         }
@@ -103,7 +104,7 @@ public final class Watches implements AutoCloseable {
         strayPods.close();
     }
 
-    private <T> KindWatch<T> watch(KindCache<T> cache, ApiServer api, InstantSource clock, Pace pace) {
+    private <T> KindWatch<T> watch(KindCache<T> cache, ApiServer api, InstantSource clock, CallTimeouts pace) {
         return new KindWatch<>(
                 api,
                 cache,
@@ -281,9 +282,9 @@ public final class Watches implements AutoCloseable {
         return switch (value) {
             case Decoded.Unusable<?>(String sentence) -> Optional.of(sentence);
             case Catalog.Unusable<?>(String sentence) -> Optional.of(sentence);
-            case Readers.ClusterSeen seen
+            case MirrorEntries.ClusterSeen seen
             when seen.declaration() instanceof Decoded.Unusable<?>(String sentence) -> Optional.of(sentence);
-            case Readers.SecretSeen secret
+            case MirrorEntries.SecretSeen secret
             when !secret.missing().isEmpty() -> Optional.of("missing keys: " + String.join(", ", secret.missing()));
             default -> Optional.empty();
         };

@@ -19,8 +19,8 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.BackupNotes;
 import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
-import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +136,7 @@ public final class BackupWriter implements BackupPort {
         ClusterKey cluster = owner.key();
         Answer answer = api.post(
                 ResourceKind.BACKUP.path(cluster.namespace()) + OwnedWriter.MANAGER,
-                Stamps.on(ObjectRef.Kind.BACKUP, owner, BackupEncoder.scheduled(cluster, name)));
+                NewObjectMetadata.on(ObjectRef.Kind.BACKUP, owner, BackupEncoder.scheduled(cluster, name)));
         if (answer instanceof Answer.Reply reply && reply.successful()) {
             mirror.backups.written(reply.body(), System.nanoTime());
         }

@@ -16,11 +16,11 @@ import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.ConcurrentCalls;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.http.Turns;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
@@ -49,7 +49,7 @@ public final class KubernetesLoadPort implements LoadPort {
     private static final Duration AFTER_FAILED_DROP = Duration.ofMinutes(1);
 
     /** Samples of all clusters together leave most of {@link ApiServer}'s parallel calls to repairs. */
-    private final Turns turns = new Turns(AT_ONCE, 3);
+    private final ConcurrentCalls turns = new ConcurrentCalls(AT_ONCE, 3);
 
     private final ApiServer api;
     private final Mirror mirror;
@@ -68,7 +68,7 @@ public final class KubernetesLoadPort implements LoadPort {
     @Override
     public Optional<Cluster> observe(ClusterKey key) {
         // The version is read first. If the rest is newer, a write with that version fails.
-        Optional<Cached<Readers.ClusterSeen>> seen = mirror.clusters
+        Optional<Cached<MirrorEntries.ClusterSeen>> seen = mirror.clusters
                 .get(ObjectName.of(key))
                 .filter(cluster -> cluster.value().declaration() instanceof Decoded.Usable);
         if (seen.isEmpty() || !(observer.observe(key) instanceof KubernetesPort.Present present)) {

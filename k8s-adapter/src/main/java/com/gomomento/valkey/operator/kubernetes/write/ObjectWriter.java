@@ -10,8 +10,8 @@ import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -74,7 +74,11 @@ public final class ObjectWriter implements ObjectPort {
                                 List.of(OwnedObjects.ownerReference(owner))));
             case ObjectAction.Delete(ObjectRef object) ->
                 writer.deleteUnchanged(
-                        Stamps.kind(object.kind()), name(owner, object), object.uid(), object.version(), Map.of());
+                        NewObjectMetadata.kind(object.kind()),
+                        name(owner, object),
+                        object.uid(),
+                        object.version(),
+                        Map.of());
             case ObjectAction.Resume resume ->
                 cluster.at("status").has("formedAt")
                         ? new ActionResult.AlreadyDone()
@@ -83,7 +87,7 @@ public final class ObjectWriter implements ObjectPort {
     }
 
     private ActionResult merge(ClusterDeclaration owner, ObjectRef object, Map<String, Object> fields) {
-        ResourceKind kind = Stamps.kind(object.kind());
+        ResourceKind kind = NewObjectMetadata.kind(object.kind());
         SortedMap<String, Object> metadata = new TreeMap<>(fields);
         metadata.put("uid", object.uid());
         return writer.mergeUnlessOvertaken(kind, name(owner, object), "", metadata, Map.of());

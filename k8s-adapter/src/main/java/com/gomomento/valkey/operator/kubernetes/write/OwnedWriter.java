@@ -11,10 +11,10 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.Claims;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizing;
-import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class OwnedWriter {
     Creation create(ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, ?> body) {
         Answer answer = api.post(
                 kind.path(name.namespace()) + MANAGER,
-                Stamps.on(Stamps.kind(kind).orElseThrow(), owner, body));
+                NewObjectMetadata.on(NewObjectMetadata.kind(kind).orElseThrow(), owner, body));
         if (answer instanceof Answer.Reply reply && reply.successful()) {
             mirror.of(kind).written(reply.body(), System.nanoTime());
             return new Creation.Made(reply.body());
@@ -216,7 +216,7 @@ public final class OwnedWriter {
                 && (kind == ResourceKind.CLUSTER
                         || kind == ResourceKind.BACKUP
                         || (kind == ResourceKind.CLAIM
-                                ? Claims.isWatched(reply.body())
+                                ? VolumeClaimManifests.isWatched(reply.body())
                                 : Cached.owner(reply.body()).isPresent()))) {
             mirror.of(kind).seen(reply.body(), System.nanoTime());
         }

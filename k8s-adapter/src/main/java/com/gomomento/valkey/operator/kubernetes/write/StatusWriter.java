@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ResourceEncoder;
 import java.time.Duration;
@@ -116,13 +116,13 @@ public final class StatusWriter {
     private ActionResult write(
             ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status, List<String> nextSteps) {
         ObjectName name = ObjectName.of(owner.key());
-        Optional<Cached<Readers.ClusterSeen>> current = known(owner);
+        Optional<Cached<MirrorEntries.ClusterSeen>> current = known(owner);
         ActionResult last = gone(ResourceKind.CLUSTER, name);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             if (current.isEmpty()) {
                 return gone(ResourceKind.CLUSTER, name);
             }
-            Readers.ClusterSeen seen = current.get().value();
+            MirrorEntries.ClusterSeen seen = current.get().value();
             boolean stepsAreDue = !writtenAt.containsKey(owner.uid())
                     && !new KubeObject(seen.resource().content())
                             .at("status")
@@ -195,7 +195,7 @@ public final class StatusWriter {
         return mirror.nodes.get(node).filter(seen -> seen.uid().equals(uid)).map(Cached::resourceVersion);
     }
 
-    private Optional<Cached<Readers.ClusterSeen>> known(ClusterDeclaration owner) {
+    private Optional<Cached<MirrorEntries.ClusterSeen>> known(ClusterDeclaration owner) {
         return mirror.clusters
                 .get(ObjectName.of(owner.key()))
                 .filter(cluster -> cluster.uid().equals(owner.uid()));

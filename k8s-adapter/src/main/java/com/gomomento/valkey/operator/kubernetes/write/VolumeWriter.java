@@ -19,10 +19,10 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.Claims;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
-import com.gomomento.valkey.operator.kubernetes.objects.Stamps;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumePods;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class VolumeWriter {
                                 Map.of(
                                         VolumeNotes.RESIZED_AT,
                                         Long.toString(grow.at().getEpochSecond()))),
-                        Map.of("spec", Map.of("resources", Claims.request(grow.size()))),
+                        Map.of("spec", Map.of("resources", VolumeClaimManifests.request(grow.size()))),
                         now -> now.requestedBytes()
                                 >= Storage.bytes(grow.size()).orElse(0L));
             case VolumeAction.Delete(Volume volume, List<NodeName> _) ->
@@ -91,7 +91,8 @@ public final class VolumeWriter {
         ObjectName name = name(owner, claim);
         Answer answer = api.post(
                 ResourceKind.CLAIM.path(name.namespace()) + OwnedWriter.MANAGER,
-                Stamps.on(ObjectRef.Kind.CLAIM, owner, Claims.claim(owner, member, name, volume)));
+                NewObjectMetadata.on(
+                        ObjectRef.Kind.CLAIM, owner, VolumeClaimManifests.claim(owner, member, name, volume)));
         if (answer instanceof Answer.Reply reply && reply.successful()) {
             mirror.claims.written(reply.body(), System.nanoTime());
             return Optional.empty();
@@ -100,7 +101,7 @@ public final class VolumeWriter {
         if (answer instanceof Answer.Reply
                 && writer.fetch(ResourceKind.CLAIM, name) instanceof Answer.Reply found
                 && found.successful()) {
-            if (!Claims.isUsedBy(found.body(), owner.uid())) {
+            if (!VolumeClaimManifests.isUsedBy(found.body(), owner.uid())) {
                 return Optional.of(OwnedWriter.foreign(ResourceKind.CLAIM, name));
             }
             return Optional.of(OwnedWriter.terminating(ResourceKind.CLAIM, name))
@@ -117,7 +118,7 @@ public final class VolumeWriter {
         if (answer instanceof Answer.Reply reply
                 && reply.successful()
                 && !reply.body().metadata().has(Map.of("labels", labels))) {
-            if (!Claims.isUsedBy(reply.body(), owner.uid())) {
+            if (!VolumeClaimManifests.isUsedBy(reply.body(), owner.uid())) {
                 return new Decoded.Unusable<>(ResourceKind.CLAIM.kind() + " " + claim
                         + " is the volume of a member, but lacks the labels of this cluster; put them back");
             }
@@ -138,7 +139,7 @@ public final class VolumeWriter {
             // The API server merges this list by UID, so the references of others stay.
             List<Map<String, Object>> references = new ArrayList<>();
             seen.ifPresent(uid -> references.add(Map.of("$patch", "delete", "uid", uid)));
-            wanted.ifPresent(_ -> references.add(Claims.ownerReference(owner)));
+            wanted.ifPresent(_ -> references.add(VolumeClaimManifests.ownerReference(owner)));
             metadata.put("ownerReferences", references);
         }
         return change(
@@ -170,7 +171,9 @@ public final class VolumeWriter {
         if (!(answer instanceof Answer.Reply reply && reply.successful())) {
             return answer.asResult();
         }
-        if (Mirror.readable(Claims.read(reply.body()).volume()).filter(kept).isEmpty()) {
+        if (Mirror.readable(VolumeClaimManifests.read(reply.body()).volume())
+                .filter(kept)
+                .isEmpty()) {
             return new ActionResult.Rejected(ResourceKind.CLAIM.kind() + " " + name.name() + OwnedWriter.UNDONE);
         }
         return reply.body().resourceVersion().equals(volume.version())

@@ -12,11 +12,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import com.gomomento.valkey.operator.kubernetes.objects.Readers;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Test;
 /** A watch never stops unnoticed, whatever goes wrong in the API server or the network. */
 class KindWatchTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofMillis(500));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofMillis(500));
     private static final long FOR_EVER = Duration.ofMinutes(5).toMillis();
 
     private final Semaphore read = new Semaphore(0);
-    private volatile Function<KubeObject, Readers.ConfigMapSeen> reading = Readers::configMap;
-    private final KindCache<Readers.ConfigMapSeen> cache = new KindCache<>(
+    private volatile Function<KubeObject, MirrorEntries.ConfigMapSeen> reading = MirrorEntries::configMap;
+    private final KindCache<MirrorEntries.ConfigMapSeen> cache = new KindCache<>(
             ResourceKind.CONFIG_MAP,
             object -> {
                 read.release();
@@ -310,7 +310,7 @@ class KindWatchTest {
         };
         try (FakeApiServer started = new FakeApiServer(counted);
                 ApiServer api = new ApiServer(started.config(), QUICK)) {
-            KindWatch<Readers.ConfigMapSeen> watch =
+            KindWatch<MirrorEntries.ConfigMapSeen> watch =
                     new KindWatch<>(api, cache, _ -> {}, _ -> false, told::add, InstantSource.system(), QUICK);
             Thread thread = Thread.ofVirtual().start(watch);
             try {

@@ -9,9 +9,9 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,7 @@ class LatePodsTest {
                         {"kind": "Status", "message": "is not here", "details": {"name": "production"}}""");
             }
         });
-        api = new ApiServer(server.config(), new Pace(LIMIT, LIMIT, LIMIT, LIMIT));
+        api = new ApiServer(server.config(), new CallTimeouts(LIMIT, LIMIT, LIMIT, LIMIT));
         observer = new Observer(mirror, api, new KnownCredentials());
         mirror.clusters.written(
                 new KubeObject(Map.of(

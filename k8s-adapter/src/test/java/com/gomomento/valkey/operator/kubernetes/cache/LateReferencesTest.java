@@ -10,8 +10,8 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A reference counts as missing only if the API server says so, because a missing one makes the cluster Invalid. */
 class LateReferencesTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500), Duration.ofMillis(500));
 
     private final Mirror mirror = new Mirror();
     private final FakeApiServer server;

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ApiServerTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1));
     private static final String PATH = "/api/v1/namespaces/shop/pods";
 
     @Test
@@ -102,8 +102,8 @@ class ApiServerTest {
     void aDeletionIsCancelledWhenItsCallerStopsWaiting() throws Exception {
         Duration moment = Duration.ofMillis(100);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ApiServer api =
-                        new ApiServer(config(server.getLocalPort()), new Pace(moment, moment, moment, moment))) {
+                ApiServer api = new ApiServer(
+                        config(server.getLocalPort()), new CallTimeouts(moment, moment, moment, moment))) {
             assertThat(api.delete(PATH, Map.of()).asResult()).isInstanceOf(ActionResult.Unknown.class);
 
             try (Socket connection = server.accept()) {
@@ -118,8 +118,8 @@ class ApiServerTest {
     void aWriteGoesOnWhenItsCallerStopsWaiting() throws Exception {
         Duration moment = Duration.ofMillis(100);
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                ApiServer api =
-                        new ApiServer(config(server.getLocalPort()), new Pace(moment, moment, moment, moment))) {
+                ApiServer api = new ApiServer(
+                        config(server.getLocalPort()), new CallTimeouts(moment, moment, moment, moment))) {
             assertThat(api.post(PATH, Map.of()).asResult()).isInstanceOf(ActionResult.Unknown.class);
 
             try (Socket connection = server.accept()) {
@@ -153,7 +153,7 @@ class ApiServerTest {
     void noMoreThanThirtyTwoCallsAreInFlight() throws Exception {
         FakeApiServer.Crowd crowd = new FakeApiServer.Crowd();
         try (FakeApiServer server = new FakeApiServer(crowd);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL);
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<Answer>> calls = new ArrayList<>();
             for (int i = 0; i < 200; i++) {

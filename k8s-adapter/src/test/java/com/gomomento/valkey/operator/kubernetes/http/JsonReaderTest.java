@@ -32,7 +32,7 @@ class JsonReaderTest {
     void aFieldThatIsTooLargeIsNamedAndEverythingElseIsRead(String odd) throws IOException {
         List<KubeObject> items = list("""
                 {"metadata": {"managedFields": %s, "name": "odd"}, "spec": {"odd": %s, "rest": [null, 1]}},
-                {"metadata": {"name": "next"}}""".formatted(odd, odd), Intake.USUAL);
+                {"metadata": {"name": "next"}}""".formatted(odd, odd), DecodeLimits.USUAL);
 
         assertThat(items).extracting(item -> item.objectName().name()).containsExactly("odd", "next");
         assertThat(items.getFirst().leftOut()).containsExactly("spec.odd");
@@ -44,11 +44,11 @@ class JsonReaderTest {
     void theControllerIsFoundBehindAnyNumberOfOwners() throws IOException {
         KubeObject pod = list("""
                 {"metadata": {"ownerReferences": [%s {"apiVersion": "valkey.gomomento.com/v1alpha1",
-                 "kind": "ValkeyCluster", "name": "orders", "uid": "c1", "controller": true}]}}""".formatted("{\"uid\": \"other\"},".repeat(20_000)), Intake.USUAL)
+                 "kind": "ValkeyCluster", "name": "orders", "uid": "c1", "controller": true}]}}""".formatted("{\"uid\": \"other\"},".repeat(20_000)), DecodeLimits.USUAL)
                 .getFirst();
 
         assertThat(Cached.owner(pod)).contains(new Cached.Owner("c1", "orders"));
-        assertThat(Weight.of(pod)).isLessThan(10_000);
+        assertThat(HeapSize.of(pod)).isLessThan(10_000);
     }
 
     /** Texts of every length around the limit, with escapes and long characters at the cut. */
@@ -56,7 +56,7 @@ class JsonReaderTest {
     void aTextIsReadExactlyOrLeftOut() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         List<String> pieces = List.of("a", "\"", "\\", "\u0001", "é", "€", "😀", "\n");
-        Intake small = new Intake(60, 1 << 20, Set.of("text", "after")::contains);
+        DecodeLimits small = new DecodeLimits(60, 1 << 20, Set.of("text", "after")::contains);
         int leftOut = 0;
         for (int round = 0; round < 2_000; round++) {
             StringBuilder text = new StringBuilder("a");
@@ -79,7 +79,7 @@ class JsonReaderTest {
         assertThat(leftOut).isBetween(500, 1_900);
     }
 
-    private static List<KubeObject> list(String items, Intake intake) throws IOException {
+    private static List<KubeObject> list(String items, DecodeLimits intake) throws IOException {
         List<KubeObject> read = new ArrayList<>();
         JsonReader.list(
                 new ByteArrayInputStream(("{\"items\": [" + items + "]}").getBytes(StandardCharsets.UTF_8)),

@@ -49,7 +49,7 @@ class ListsTest {
                     exchange.sendResponseHeaders(asked ? 200 : 406, body.length);
                     exchange.getResponseBody().write(body);
                 });
-                ApiServer api = new ApiServer(server.config(), new Pace(LIMIT, LIMIT, LIMIT, LIMIT))) {
+                ApiServer api = new ApiServer(server.config(), new CallTimeouts(LIMIT, LIMIT, LIMIT, LIMIT))) {
             assertThat(api.lists().read("/api/v1/configmaps", object -> names.add(object.objectName())))
                     .isEqualTo("7");
         }

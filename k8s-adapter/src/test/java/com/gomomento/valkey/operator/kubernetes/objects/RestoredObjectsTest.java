@@ -97,7 +97,7 @@ class RestoredObjectsTest {
                 Map.of("sidecar.istio.io/inject", "true", "team", "common"));
         ClusterDeclaration cluster =
                 CLUSTER.withDetails(CLUSTER.details().withConventions(new Conventions(common, Optional.of("valkey"))));
-        KubeObject pod = new KubeObject(Stamps.on(
+        KubeObject pod = new KubeObject(NewObjectMetadata.on(
                 ObjectRef.Kind.POD, cluster, PodTemplate.pod(cluster, Fixtures.member(Placement.ANYWHERE, Map.of()))));
 
         assertThat(pod.metadata().texts("labels"))

@@ -97,8 +97,8 @@ class TemplateGoldenTest {
         KubeObject service = new KubeObject(OwnedObjects.service(Fixtures.declaration(), false));
         KubeObject budget = new KubeObject(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
 
-        assertThat(Readers.service(service).upToDate()).isTrue();
-        assertThat(Readers.budget(budget).minAvailable()).hasValue(5);
+        assertThat(MirrorEntries.service(service).upToDate()).isTrue();
+        assertThat(MirrorEntries.budget(budget).minAvailable()).hasValue(5);
     }
 
     private static void assertGolden(String file, Map<String, Object> object) throws IOException {

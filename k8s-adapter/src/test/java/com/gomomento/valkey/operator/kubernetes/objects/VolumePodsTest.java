@@ -62,7 +62,7 @@ class VolumePodsTest {
         assertThat(pod.metadata().texts("annotations")).containsEntry(Start.ANNOTATION, START.text());
         assertThat(pod.at("spec", "securityContext").text("fsGroupChangePolicy"))
                 .contains("OnRootMismatch");
-        assertThat(Claims.mountedBy(pod)).contains(CLAIM);
+        assertThat(VolumeClaimManifests.mountedBy(pod)).contains(CLAIM);
     }
 
     @Test
@@ -122,13 +122,14 @@ class VolumePodsTest {
 
     private static VolumeReader reader(String status) throws IOException {
         CreateMember member = Fixtures.member(Placement.ANYWHERE, Map.of());
-        Map<String, Object> claim = Claims.claim(
+        Map<String, Object> claim = VolumeClaimManifests.claim(
                 Fixtures.declaration(),
                 member,
                 new ObjectName("shop", CLAIM),
                 new MemberVolume.Empty(Storage.of("1Gi"), false));
-        Volume volume =
-                Mirror.readable(Claims.read(new KubeObject(claim)).volume()).orElseThrow();
+        Volume volume = Mirror.readable(
+                        VolumeClaimManifests.read(new KubeObject(claim)).volume())
+                .orElseThrow();
         MoverReader.Seen seen = MoverReader.read(with(
                 VolumePods.reader(
                         Fixtures.declaration(),
@@ -142,7 +143,7 @@ class VolumePodsTest {
     }
 
     private static PodView view(String status) throws IOException {
-        return Mirror.readable(Readers.pod(with(member(), status))).orElseThrow();
+        return Mirror.readable(MirrorEntries.pod(with(member(), status))).orElseThrow();
     }
 
     @Test

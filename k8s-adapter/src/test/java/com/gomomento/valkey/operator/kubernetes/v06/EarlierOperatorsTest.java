@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.KubernetesUnavailableException;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,7 +45,7 @@ class EarlierOperatorsTest {
 
     private static List<String> found(int code, String body) throws IOException, KubernetesUnavailableException {
         try (FakeApiServer server = new FakeApiServer(exchange -> FakeApiServer.json(exchange, code, body));
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             return new EarlierOperators(api, InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z")))
                     .beside(new ObjectName("valkey-operator", "own-y"));
         }

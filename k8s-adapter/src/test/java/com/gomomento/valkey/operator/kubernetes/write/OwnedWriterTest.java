@@ -9,10 +9,10 @@ import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -41,7 +41,7 @@ class OwnedWriterTest {
         Mirror mirror = new Mirror();
         mirror.configMaps.written(configMap(), System.nanoTime());
         try (FakeApiServer server = new FakeApiServer(empty);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             ActionResult result = new OwnedWriter(api, mirror)
                     .apply(ResourceKind.CONFIG_MAP, Fixtures.declaration(), NAME, Map.of("data", Map.of()));
 
@@ -60,7 +60,7 @@ class OwnedWriterTest {
             json(exchange, 200, new String(Json.write(changed.fields()), StandardCharsets.UTF_8));
         };
         try (FakeApiServer server = new FakeApiServer(script);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             ActionResult result = new OwnedWriter(api, mirror)
                     .mergeUnlessOvertaken(
                             ResourceKind.CONFIG_MAP,
@@ -133,7 +133,7 @@ class OwnedWriterTest {
         Mirror mirror = new Mirror();
         mirror.pods.written(configMap(), System.nanoTime());
         try (FakeApiServer server = new FakeApiServer(script);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             ActionResult result =
                     new OwnedWriter(api, mirror).deleteUnchanged(ResourceKind.POD, NAME, "u1", "5", Map.of());
 
@@ -153,7 +153,7 @@ class OwnedWriterTest {
         FakeApiServer.Script script =
                 exchange -> json(exchange, 200, new String(Json.write(changed.fields()), StandardCharsets.UTF_8));
         try (FakeApiServer server = new FakeApiServer(script);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             new OwnedWriter(api, mirror).fetch(ResourceKind.CONFIG_MAP, NAME);
         }
 
@@ -178,7 +178,7 @@ class OwnedWriterTest {
         FakeApiServer.Script script =
                 exchange -> json(exchange, 200, new String(Json.write(stored.fields()), StandardCharsets.UTF_8));
         try (FakeApiServer server = new FakeApiServer(script);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             return write.apply(new OwnedWriter(api, mirror));
         }
     }

@@ -13,9 +13,9 @@ import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class PodCreationTest {
                 plain.template(),
                 Fingerprint.of("access"));
         try (FakeApiServer server = new FakeApiServer(this::answer);
-                ApiServer api = new ApiServer(server.config(), Pace.USUAL)) {
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
             return PodCreation.create(
                     new OwnedWriter(api, new Mirror()), Fixtures.declaration(), member, Optional.empty());
         }

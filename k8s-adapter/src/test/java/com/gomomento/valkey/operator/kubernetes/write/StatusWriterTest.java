@@ -13,9 +13,9 @@ import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 /** A new status replaces only the status it was computed from. */
 class StatusWriterTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1));
     private static final ClusterDeclaration OWNER = Fixtures.declaration();
 
     private final Mirror mirror = new Mirror();

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
+import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
-import com.gomomento.valkey.operator.kubernetes.http.Pace;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.watch.Watches;
 import com.sun.net.httpserver.HttpExchange;
@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StrayPodsTest {
 
-    private static final Pace QUICK =
-            new Pace(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(1));
+    private static final CallTimeouts QUICK = new CallTimeouts(
+            Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(60), Duration.ofSeconds(1));
     private static final long FOR_EVER = Duration.ofMinutes(5).toMillis();
     private static final ObjectName NAME = new ObjectName("shop", "orders-1a2b3");
     private static final String GONE = """

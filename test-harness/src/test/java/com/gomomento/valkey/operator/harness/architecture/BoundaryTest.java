@@ -3,10 +3,12 @@ package com.gomomento.valkey.operator.harness.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The walls of the house: who may know whom, and whose types may be seen from outside. */
@@ -103,6 +106,40 @@ class BoundaryTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(BASE + "valkey", BASE + "kubernetes..", BASE + "app..", "io.fabric8..", "glide..");
+
+    /**
+     * The packages of core that use each other. Each pair has a public type that names one of the other package, and public types can't
+     * move. A pair may leave this list, but none may join it.
+     */
+    private static final Set<String> CYCLES = Set.of(
+            "access observe",
+            "access plan",
+            "access port",
+            "declare directive",
+            "declare objects",
+            "declare volume",
+            "objects plan",
+            "observe volume",
+            "plan port");
+
+    @ArchTest
+    static void noFurtherPackagesOfCoreUseEachOther(JavaClasses all) {
+        String core = BASE + "core.";
+        Function<JavaClass, String> top =
+                type -> type.getPackageName().substring(core.length()).replaceFirst("\\..*", "");
+        Set<List<String>> uses = all.stream()
+                .filter(type -> type.getPackageName().startsWith(core))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream()
+                        .map(use -> use.getTargetClass().getBaseComponentType())
+                        .filter(used -> used.getPackageName().startsWith(core))
+                        .map(used -> List.of(top.apply(type), top.apply(used))))
+                .collect(Collectors.toSet());
+
+        assertThat(uses.stream()
+                        .filter(use -> use.getFirst().compareTo(use.getLast()) < 0 && uses.contains(use.reversed()))
+                        .map(use -> String.join(" ", use)))
+                .containsExactlyInAnyOrderElementsOf(CYCLES);
+    }
 
     /** From the ground up. Each room of the planner may use what stands before it; {@code ""} is the planner's API. */
     private static final List<String> FLOORS = List.of("note", "", "member", "server", "situation", "rule");

@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import java.time.Duration;
 import java.util.List;
@@ -51,8 +51,8 @@ class ModulesIT extends RealServers {
                         lines(module("hellotype")) + "hellotype.size 1",
                         "Unused Module Configuration: hellotype.size")
                 .forEach((lines, cause) -> {
-                    String words = LastWords.lastLine(logOfFailedStart(release, lines));
-                    assertThat(words).contains(cause).matches(LastWords::blameInput);
+                    String words = ServerExit.lastLine(logOfFailedStart(release, lines));
+                    assertThat(words).contains(cause).matches(ServerExit::blameInput);
                 });
     }
 
@@ -109,9 +109,9 @@ class ModulesIT extends RealServers {
 
         await(
                 "their end",
-                () -> lacking.stream().allMatch(replica -> LastWords.blameInput(LastWords.lastLine(replica.log()))));
-        assertThat(LastWords.lastLine(lacking.getFirst().log())).contains("no matching module type 'hellotype'");
-        assertThat(LastWords.lastLine(lacking.getLast().log())).contains("AUX module data", "test__rdb");
+                () -> lacking.stream().allMatch(replica -> ServerExit.blameInput(ServerExit.lastLine(replica.log()))));
+        assertThat(ServerExit.lastLine(lacking.getFirst().log())).contains("no matching module type 'hellotype'");
+        assertThat(ServerExit.lastLine(lacking.getLast().log())).contains("AUX module data", "test__rdb");
     }
 
     /** Without the directive, a failover to a replica that calls itself in sync would lose the write. */

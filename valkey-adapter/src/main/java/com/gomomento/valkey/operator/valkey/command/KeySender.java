@@ -90,7 +90,7 @@ final class KeySender {
      * @return why a key stays
      * @throws Stopped if the source was blocked in vain or for too long
      */
-    Optional<String> drain(int slot, int database, boolean replace, Arrivals arrivals) throws NoAnswer, Stopped {
+    Optional<String> drain(int slot, int database, boolean replace, MigratedKeys arrivals) throws NoAnswer, Stopped {
         Optional<String> stays = Optional.empty();
         boolean more = true;
         while (more && hasTime()) {
@@ -126,7 +126,7 @@ final class KeySender {
      * the target. If a client then deletes the key at the source, it would come back. The copy can't safely be deleted later,
      * because a client may have written the key again at the target.
      */
-    private Optional<String> send(List<SlotKey> all, boolean replace, Arrivals arrivals) throws NoAnswer, Stopped {
+    private Optional<String> send(List<SlotKey> all, boolean replace, MigratedKeys arrivals) throws NoAnswer, Stopped {
         int done = 0;
         while (done < all.size() && hasTime()) {
             List<SlotKey> some = batch(all.subList(done, all.size()));

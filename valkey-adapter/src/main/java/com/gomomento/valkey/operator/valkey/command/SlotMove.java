@@ -205,7 +205,7 @@ final class SlotMove {
         SlotSet moving = slots.minus(target.now().self().slots());
         SlotSet importing = open(target.now(), source.now().id(), false);
         SlotSet migrating = open(source.now(), target.now().id(), true);
-        Arrivals arrivals = new Arrivals(executor, source, target);
+        MigratedKeys arrivals = new MigratedKeys(executor, source, target);
         begun = true;
         tell(target, setSlot(moving.minus(importing), "IMPORTING", source.now().id()));
         tell(source, setSlot(moving.minus(migrating), "MIGRATING", target.now().id()));

@@ -54,7 +54,7 @@ public final class ValkeyCommands {
     private static final List<String> MYID = List.of("CLUSTER", "MYID");
 
     private final Connections connections;
-    private final Introduction introduction;
+    private final ClusterMeet introduction;
     private final SlotMover slots;
     private final FunctionCopy functions;
     private final Limits limits;
@@ -62,7 +62,7 @@ public final class ValkeyCommands {
     public ValkeyCommands(Connections connections, FanOut fanOut, Limits limits) {
         this.connections = connections;
         this.limits = limits;
-        this.introduction = new Introduction(this, fanOut, limits);
+        this.introduction = new ClusterMeet(this, fanOut, limits);
         this.functions = new FunctionCopy(this);
         this.slots = new SlotMover(
                 this,

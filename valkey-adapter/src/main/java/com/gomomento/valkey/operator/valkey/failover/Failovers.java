@@ -33,12 +33,12 @@ public final class Failovers implements FailoverPort {
     /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
     private static final Duration QUESTION = Duration.ofMillis(150);
 
-    private final Lifelines lifelines;
+    private final HeldConnections lifelines;
     private final Connections connections;
     private final FanOut fanOut;
     private final ValkeyCommands executor;
 
-    public Failovers(Lifelines lifelines, Connections connections, FanOut fanOut, ValkeyCommands executor) {
+    public Failovers(HeldConnections lifelines, Connections connections, FanOut fanOut, ValkeyCommands executor) {
         this.lifelines = lifelines;
         this.connections = connections;
         this.fanOut = fanOut;

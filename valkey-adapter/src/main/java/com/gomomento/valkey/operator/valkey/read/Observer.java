@@ -9,10 +9,10 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.wire.Connections;
 import com.gomomento.valkey.operator.valkey.wire.FanOut;
 import com.gomomento.valkey.operator.valkey.wire.Limits;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Good;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
-import com.gomomento.valkey.operator.valkey.wire.Shares;
-import com.gomomento.valkey.operator.valkey.wire.Shares.Good;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,7 +80,7 @@ public final class Observer {
         if (last != null && System.nanoTime() - last.endNanos() < 0) {
             return last.report();
         }
-        try (Shares.Loan _ = lines(target, members)) {
+        try (NamespaceShares.Loan _ = lines(target, members)) {
             NodeReport report = ReportReader.read(ask(target), budget.known());
             pauses.remove(address);
             return report instanceof Reachable server ? budget.admit(trimmed(server)) : report;
@@ -95,9 +95,9 @@ public final class Observer {
         }
     }
 
-    private Shares.Loan lines(Target target, int members) throws NoAnswer {
-        Shares.Share share = connections.share(target);
-        Optional<Shares.Loan> free = share.take(Good.LINES, members, Duration.ZERO);
+    private NamespaceShares.Loan lines(Target target, int members) throws NoAnswer {
+        NamespaceShares.Share share = connections.share(target);
+        Optional<NamespaceShares.Loan> free = share.take(Good.LINES, members, Duration.ZERO);
         if (free.isPresent()) {
             return free.get();
         }

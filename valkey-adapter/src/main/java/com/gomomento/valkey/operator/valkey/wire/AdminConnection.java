@@ -16,14 +16,14 @@ public final class AdminConnection implements AutoCloseable {
 
     private final Link link;
     private final SecretText password;
-    private final Supplier<Shares.Share> share;
+    private final Supplier<NamespaceShares.Share> share;
     private final Semaphore turn = new Semaphore(1, true);
     private final AtomicBoolean finished = new AtomicBoolean();
     private volatile boolean proven;
     private volatile boolean listsMigrations;
     private volatile long lastUse;
 
-    AdminConnection(Link link, SecretText password, Supplier<Shares.Share> share, long nanoTime) {
+    AdminConnection(Link link, SecretText password, Supplier<NamespaceShares.Share> share, long nanoTime) {
         this.share = share;
         this.link = link;
         this.password = password;
@@ -51,7 +51,7 @@ public final class AdminConnection implements AutoCloseable {
         boolean waited = awaitTurn(limit);
         Duration rest =
                 waited ? Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()))) : limit;
-        try (Allowance allowance = new Allowance(commands, share.get(), rest)) {
+        try (ReplyBudget allowance = new ReplyBudget(commands, share.get(), rest)) {
             List<Reply> replies = link.ask(commands, allowance, rest, charset);
             proven = true;
             return replies;

@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.valkey.wire.Shares.Good;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Good;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ public final class Connections implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final Map<Address, AdminConnection> open = new ConcurrentHashMap<>();
     private final Map<ClusterKey, Set<String>> kept = new ConcurrentHashMap<>();
-    private final Shares shares = new Shares();
+    private final NamespaceShares shares = new NamespaceShares();
     private final Semaphore openings;
 
     public Connections(Limits limits, LongSupplier nanoClock) {
@@ -111,7 +111,7 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Returns the share of the namespace that has this server. */
-    public Shares.Share share(Target target) {
+    public NamespaceShares.Share share(Target target) {
         return shares.of(target.ip());
     }
 
@@ -121,7 +121,7 @@ public final class Connections implements AutoCloseable {
     }
 
     private AdminConnection connect(Target target, int lane) throws NoAnswer {
-        try (Shares.Loan _ =
+        try (NamespaceShares.Loan _ =
                 share(target).take(Good.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
             return adopt(
                     target.tls().isPresent()

@@ -121,11 +121,11 @@ final class GlideLink implements Link {
 
     /** Each round trip ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */
     @Override
-    public List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+    public List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
             throws NoAnswer {
         if (!greeted) {
             // GLIDE sends commands of its own when it connects. Their replies must not count as those to the caller's.
-            try (Allowance greeting = allowance.forOther(PING)) {
+            try (ReplyBudget greeting = allowance.forOther(PING)) {
                 exchange(PING, greeting, limit, charset);
             }
             greeted = true;
@@ -133,7 +133,7 @@ final class GlideLink implements Link {
         return exchange(commands, allowance, limit, charset);
     }
 
-    private List<Reply> exchange(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+    private List<Reply> exchange(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
             throws NoAnswer {
         relay.replies().chargeTo(allowance);
         Batch batch = new Batch(false).withBinaryOutput();

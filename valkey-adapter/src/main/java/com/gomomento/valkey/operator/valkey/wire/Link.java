@@ -16,7 +16,8 @@ interface Link extends AutoCloseable {
      * @param charset of the commands and the replies
      * @return one reply for each command
      */
-    List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset) throws NoAnswer;
+    List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
+            throws NoAnswer;
 
     /** False if the connection is known to have ended. */
     boolean isOpen();

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * The bytes that a server sends, as far as they are replies in version 2 of Valkey's protocol and within an {@link Allowance}. A reply is
+ * The bytes that a server sends, as far as they are replies in version 2 of Valkey's protocol and within an {@link ReplyBudget}. A reply is
  * charged with the size that it announces, so one that is too large is refused before anybody has made room for it.
  */
 final class MeteredReplies extends InputStream {
@@ -17,7 +17,7 @@ final class MeteredReplies extends InputStream {
     private static final int MOST_DIGITS = 12;
 
     private final InputStream server;
-    private volatile Optional<Allowance> allowance = Optional.empty();
+    private volatile Optional<ReplyBudget> allowance = Optional.empty();
 
     /** How many values each open array still lacks. */
     private final long[] lacking = new long[DEEPEST];
@@ -39,7 +39,7 @@ final class MeteredReplies extends InputStream {
     }
 
     /** Charges all bytes from now on to this allowance. */
-    void chargeTo(Allowance next) {
+    void chargeTo(ReplyBudget next) {
         allowance = Optional.of(next);
     }
 
@@ -53,7 +53,7 @@ final class MeteredReplies extends InputStream {
     public int read(byte[] buffer, int from, int most) throws IOException {
         int count = server.read(buffer, from, most);
         for (int at = from; at < from + count; ) {
-            Allowance account = allowance.orElseThrow(Resp::foreign);
+            ReplyBudget account = allowance.orElseThrow(Resp::foreign);
             if (stringBytes > 0) {
                 int part = (int) Math.min(stringBytes, from + count - at);
                 at += part;
@@ -69,7 +69,7 @@ final class MeteredReplies extends InputStream {
         return count;
     }
 
-    private void inLine(byte next, Allowance account) throws IOException {
+    private void inLine(byte next, ReplyBudget account) throws IOException {
         if (kind == 0) {
             if ("+-:$*".indexOf(next) < 0) {
                 throw Resp.foreign();
@@ -95,7 +95,7 @@ final class MeteredReplies extends InputStream {
         return kind == '$' || kind == '*';
     }
 
-    private void endLine(Allowance account) throws IOException {
+    private void endLine(ReplyBudget account) throws IOException {
         long announced = announces() ? announced() : -1;
         if (announced >= 0 && kind == '$') {
             stringBytes = announced + 2;
@@ -132,7 +132,7 @@ final class MeteredReplies extends InputStream {
     }
 
     /** Notes the end of a value, and of each array whose last value it is. */
-    private void complete(Allowance account) {
+    private void complete(ReplyBudget account) {
         while (depth > 0 && --lacking[depth - 1] == 0) {
             depth--;
         }

@@ -23,7 +23,7 @@ public final class NoAnswer extends Exception {
 
     /** Returns the failure of a round trip whose connection has ended. */
     static NoAnswer of(IOException failure) {
-        NoAnswer result = failure instanceof Allowance.Exceeded
+        NoAnswer result = failure instanceof ReplyBudget.Exceeded
                 ? new NoAnswer(Unreachable.Reason.COMPLAINS, String.valueOf(failure.getMessage()))
                 : outOfTime(Unreachable.Reason.OTHER, "the connection broke: " + failure.getMessage());
         result.initCause(failure);
@@ -45,7 +45,7 @@ public final class NoAnswer extends Exception {
 
     /** Returns the name of the command whose reply was too large, if that is the reason. */
     public Optional<String> oversized() {
-        return getCause() instanceof Allowance.Exceeded exceeded ? Optional.of(exceeded.command()) : Optional.empty();
+        return getCause() instanceof ReplyBudget.Exceeded exceeded ? Optional.of(exceeded.command()) : Optional.empty();
     }
 
     /** The same failure as a report for the observer. */

@@ -43,12 +43,12 @@ public final class SocketLink implements Link {
      *
      * @param limit for each answer of the server. All of them together get twice as long.
      */
-    public static SocketLink withTls(Target target, Shares.Share share, Duration limit) throws NoAnswer {
+    public static SocketLink withTls(Target target, NamespaceShares.Share share, Duration limit) throws NoAnswer {
         RespSocket socket = new RespSocket(target);
         List<List<String>> introduction = socket.introduction();
         Deadline deadline = Deadline.after(limit.multipliedBy(2), socket::close);
         try (deadline;
-                Allowance allowance = new Allowance(introduction, share, limit)) {
+                ReplyBudget allowance = new ReplyBudget(introduction, share, limit)) {
             socket.dial(limit);
             SocketLink link = new SocketLink(socket, target.password());
             if (link.exchange(introduction, allowance, StandardCharsets.UTF_8).getFirst()
@@ -84,7 +84,7 @@ public final class SocketLink implements Link {
     }
 
     @Override
-    public List<Reply> ask(List<List<String>> commands, Allowance allowance, Duration limit, Charset charset)
+    public List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
             throws NoAnswer {
         // Closing the socket ends every wait, for room to write and for an answer, however slowly the server sends.
         Deadline deadline = Deadline.after(limit, socket::close);
@@ -96,7 +96,8 @@ public final class SocketLink implements Link {
         }
     }
 
-    private List<Reply> exchange(List<List<String>> commands, Allowance allowance, Charset charset) throws IOException {
+    private List<Reply> exchange(List<List<String>> commands, ReplyBudget allowance, Charset charset)
+            throws IOException {
         replies.chargeTo(allowance);
         socket.channel().getOutputStream().write(Resp.encode(commands, charset));
         // Thousands of idle connections keep no buffer.

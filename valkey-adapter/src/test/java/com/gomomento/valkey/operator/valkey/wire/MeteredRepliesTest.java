@@ -41,20 +41,20 @@ class MeteredRepliesTest {
             "%1\r\n",
             "\0");
 
-    private final Shares shares = new Shares();
+    private final NamespaceShares shares = new NamespaceShares();
 
-    private Allowance allowance(String ip, Duration limit) {
-        return new Allowance(List.of(List.of("PING"), LIST), shares.of(ip), limit);
+    private ReplyBudget allowance(String ip, Duration limit) {
+        return new ReplyBudget(List.of(List.of("PING"), LIST), shares.of(ip), limit);
     }
 
-    private static InputStream metered(String bytes, Allowance allowance) {
+    private static InputStream metered(String bytes, ReplyBudget allowance) {
         MeteredReplies replies = new MeteredReplies(new ByteArrayInputStream(bytes.getBytes(ISO_8859_1)));
         replies.chargeTo(allowance);
         return replies;
     }
 
     private void pass(String bytes) throws IOException {
-        try (Allowance allowance = allowance("", LIMIT)) {
+        try (ReplyBudget allowance = allowance("", LIMIT)) {
             assertThat(new String(metered(bytes, allowance).readAllBytes(), ISO_8859_1))
                     .isEqualTo(bytes);
         }
@@ -66,7 +66,7 @@ class MeteredRepliesTest {
                 .hasMessage("its reply to ACL LIST exceeds the operator's limit of 4 MiB");
         assertThatThrownBy(() -> pass("*2\r\n*150000\r\n*150000\r\n"))
                 .hasMessage("its reply to PING exceeds the operator's limit of 200000 values");
-        assertThatThrownBy(() -> pass("+" + "x".repeat(5 << 20))).isInstanceOf(Allowance.Exceeded.class);
+        assertThatThrownBy(() -> pass("+" + "x".repeat(5 << 20))).isInstanceOf(ReplyBudget.Exceeded.class);
         assertThatThrownBy(() -> pass("*1\r\n".repeat(9))).hasMessageContaining("not a valkey-server");
     }
 
@@ -74,14 +74,14 @@ class MeteredRepliesTest {
     void aLargeReplyThatNeverEndsDelaysOnlyItsOwnNamespace() throws IOException {
         shares.assign("loud", Set.of(), Set.of("a", "b"));
         shares.assign("quiet", Set.of(), Set.of("c"));
-        try (Allowance endless = allowance("a", LIMIT);
-                Allowance beside = allowance("b", Duration.ZERO);
-                Allowance elsewhere = allowance("c", Duration.ZERO)) {
+        try (ReplyBudget endless = allowance("a", LIMIT);
+                ReplyBudget beside = allowance("b", Duration.ZERO);
+                ReplyBudget elsewhere = allowance("c", Duration.ZERO)) {
             endless.charge(1 << 20, 1);
             assertThatThrownBy(() -> beside.charge(1 << 20, 1)).hasMessageContaining("other large replies");
             assertThatNoException().isThrownBy(() -> elsewhere.charge(1 << 20, 1));
         }
-        try (Allowance later = allowance("b", Duration.ZERO)) {
+        try (ReplyBudget later = allowance("b", Duration.ZERO)) {
             assertThatNoException().isThrownBy(() -> later.charge(1 << 20, 1));
         }
     }
@@ -91,7 +91,7 @@ class MeteredRepliesTest {
         for (int seed = 0; seed < 2000; seed++) {
             StringBuilder bytes = new StringBuilder();
             Reply written = draw(new Random(seed), 0, bytes);
-            try (Allowance allowance = allowance("", LIMIT)) {
+            try (ReplyBudget allowance = allowance("", LIMIT)) {
                 assertThat(Resp.read(metered(bytes.toString(), allowance), ISO_8859_1))
                         .as("seed %d", seed)
                         .isEqualTo(written);
@@ -110,7 +110,7 @@ class MeteredRepliesTest {
                 int at = random.nextInt(bytes.length() + 1);
                 bytes.replace(at, at + random.nextInt(3), PIECES.get(random.nextInt(PIECES.size())));
             }
-            try (Allowance allowance = allowance("", LIMIT)) {
+            try (ReplyBudget allowance = allowance("", LIMIT)) {
                 assertThat(size(Resp.read(metered(bytes.toString(), allowance), ISO_8859_1)))
                         .as("seed %d", seed)
                         .isLessThan(bytes.length());

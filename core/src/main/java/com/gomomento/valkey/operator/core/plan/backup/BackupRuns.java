@@ -141,7 +141,7 @@ public final class BackupRuns {
                             false));
         } else if (!write(backup, pending(backup.status(), message))) {
             MoverTask.Take job = new MoverTask.Take(Expiry.store(backup, situation.spec()), backup);
-            actions.add(new BackupAction.Start(Layout.of(SlotSet.ALL, situation)
+            actions.add(new BackupAction.Start(MoverShards.of(SlotSet.ALL, situation)
                     .orElseThrow()
                     .task(token(backup).orElseThrow(), job, 0, situation)));
         }

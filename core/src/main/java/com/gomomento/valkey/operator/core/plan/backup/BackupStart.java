@@ -3,8 +3,8 @@ package com.gomomento.valkey.operator.core.plan.backup;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +24,7 @@ final class BackupStart {
         if (Filling.of(situation).isPresent()) {
             return Optional.of("the " + Filling.of(situation).get().user().purpose() + " is over");
         }
-        Optional<Layout> layout = Layout.of(SlotSet.ALL, situation);
+        Optional<MoverShards> layout = MoverShards.of(SlotSet.ALL, situation);
         if (layout.isEmpty() || !situation.hasBeenActive()) {
             return Optional.of("all slots are served, and none are being migrated");
         }
@@ -44,8 +44,9 @@ final class BackupStart {
             return Optional.of("the new pod of shard " + source.shard().index() + " is in sync");
         }
         boolean mayGrow = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now());
-        long needed = mayGrow ? CopyRoom.neededForBackup(source, situation) : CopyRoom.needed(source, situation);
-        return needed > CopyRoom.limit(source).orElse(Long.MAX_VALUE)
+        long needed =
+                mayGrow ? FullSyncMemory.neededForBackup(source, situation) : FullSyncMemory.needed(source, situation);
+        return needed > FullSyncMemory.limit(source).orElse(Long.MAX_VALUE)
                 ? Optional.of("pod " + source.name() + " has the memory for a snapshot under the present load"
                         + (mayGrow ? "" : "; raise resources.memory, or lower maxmemory"))
                 : Optional.empty();

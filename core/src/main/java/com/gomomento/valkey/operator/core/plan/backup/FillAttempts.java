@@ -24,17 +24,17 @@ final class FillAttempts {
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
     private final FillSource.Known source;
-    private final Optional<Layout> layout;
+    private final Optional<MoverShards> layout;
     private final Situation situation;
 
-    FillAttempts(FillSource.Known source, Optional<Layout> layout, Situation situation) {
+    FillAttempts(FillSource.Known source, Optional<MoverShards> layout, Situation situation) {
         this.source = source;
         this.layout = layout;
         this.situation = situation;
     }
 
     /** Returns a digest of what a mover reads, and where it writes. */
-    static String inputs(FillSource.Known source, Layout layout) {
+    static String inputs(FillSource.Known source, MoverShards layout) {
         return Fingerprint.of(
                         source.job().toString(),
                         layout.primaries().stream()
@@ -131,7 +131,7 @@ final class FillAttempts {
     }
 
     /** Returns a digest of everything whose change may lift a refusal. */
-    private String refusedInputs(Layout now) {
+    private String refusedInputs(MoverShards now) {
         return Fingerprint.of(
                         inputs(source, now),
                         now.primaries().stream()

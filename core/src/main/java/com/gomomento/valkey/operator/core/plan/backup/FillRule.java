@@ -83,7 +83,8 @@ public final class FillRule implements Rule.Repair {
     }
 
     private static Fill next(Fill before, Situation situation, Draft draft) {
-        Optional<Layout> layout = Layout.of(before.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation);
+        Optional<MoverShards> layout =
+                MoverShards.of(before.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation);
         // A migration that somebody else has begun may have taken lost slots to another shard.
         List<ShardId> owners = layout.stream()
                 .flatMap(found -> found.shards().stream())

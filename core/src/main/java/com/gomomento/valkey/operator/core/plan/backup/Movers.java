@@ -59,7 +59,7 @@ public final class Movers {
         if (!(FillSource.of(fill, situation) instanceof FillSource.Known source)) {
             return Optional.empty();
         }
-        return Layout.of(fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation)
+        return MoverShards.of(fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation)
                 .filter(layout -> FillAttempts.inputs(source, layout)
                         .equals(fill.attempt().inputs()))
                 .filter(layout -> layout.withoutUser(situation).isEmpty())

@@ -35,7 +35,8 @@ public final class AnnounceRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Optional<ClientObject.Service> service = Wishes.seen(situation).service(ServiceName.EXTERNAL);
+        Optional<ClientObject.Service> service =
+                ClientObjectWrites.seen(situation).service(ServiceName.EXTERNAL);
         if (service.isEmpty()) {
             situation.live().forEach(member -> withdraw(member, situation, draft));
             return;

@@ -46,7 +46,7 @@ public final class ConnectionRule implements Rule.Repair {
             data.put("VALKEY_READ_URL", url(endpoint.host(key, ServiceName.REPLICAS), tls));
         }
         view.certificates().ifPresent(files -> data.put("ca.crt", files.forClients()));
-        Wishes.write(new ClientObject.Connection(data), situation).ifPresent(draft::actIfAllowed);
+        ClientObjectWrites.write(new ClientObject.Connection(data), situation).ifPresent(draft::actIfAllowed);
     }
 
     /** Every client library knows these schemes, and only some know {@code valkey://}. */

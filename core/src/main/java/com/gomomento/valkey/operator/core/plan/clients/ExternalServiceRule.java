@@ -33,16 +33,17 @@ public final class ExternalServiceRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        Optional<ClientObject.Service> present = Wishes.seen(situation).service(NAME);
+        Optional<ClientObject.Service> present =
+                ClientObjectWrites.seen(situation).service(NAME);
         Optional<External> external = situation.spec().external();
         if (situation.basis() == Situation.Basis.PODS) {
             present.ifPresent(_ -> lead(new PodPorts(situation), situation, draft));
         } else if (external.isEmpty()) {
             close(present, situation, draft);
-        } else if (Wishes.mayHave(external.get().service(), NAME, situation, draft)) {
+        } else if (ClientObjectWrites.mayHave(external.get().service(), NAME, situation, draft)) {
             PodPorts ports = new PodPorts(situation);
             String announced = announced(external.get(), present, situation, draft);
-            Wishes.ensure(
+            ClientObjectWrites.ensure(
                     NAME,
                     new ClientObject.Service(
                             NAME,
@@ -56,13 +57,16 @@ public final class ExternalServiceRule implements Rule.Repair {
     }
 
     private static void lead(PodPorts ports, Situation situation, Draft draft) {
-        ports.wanted().forEach(slice -> Wishes.ensure(NAME, slice, situation, draft));
+        ports.wanted().forEach(slice -> ClientObjectWrites.ensure(NAME, slice, situation, draft));
         Stream<Member> joined = situation.members().values().stream()
                 .filter(member -> member.live()
                         ? (member.ownsSlots() || member.follows().isPresent())
-                                && (Wishes.isListed(member, NAME, situation) || knowsNames(member))
-                        : member.silent() && member.vouchedFor() && Wishes.isListed(member, NAME, situation));
-        Wishes.ensure(NAME, Wishes.slice(NAME, ClientObject.Service.CLIENT_PORT, joined), situation, draft);
+                                && (ClientObjectWrites.isListed(member, NAME, situation) || knowsNames(member))
+                        : member.silent()
+                                && member.vouchedFor()
+                                && ClientObjectWrites.isListed(member, NAME, situation));
+        ClientObjectWrites.ensure(
+                NAME, ClientObjectWrites.slice(NAME, ClientObject.Service.CLIENT_PORT, joined), situation, draft);
     }
 
     /** A new server learns the names of the others by gossip. Until then, it would send clients to nowhere. */
@@ -85,7 +89,7 @@ public final class ExternalServiceRule implements Rule.Repair {
     /** Clients inside Kubernetes are told the new names, too. So these must work before any server announces them. */
     private static Optional<String> obstacle(External external, Situation situation) {
         if (external.service().type() == ServiceOptions.Type.LOAD_BALANCER
-                && Wishes.seen(situation).address(NAME).isEmpty()) {
+                && ClientObjectWrites.seen(situation).address(NAME).isEmpty()) {
             return Optional.of("the load balancer of the Service "
                     + NAME.of(situation.metadata().key()) + " has an address");
         }
@@ -100,7 +104,7 @@ public final class ExternalServiceRule implements Rule.Repair {
     }
 
     private static void close(Optional<ClientObject.Service> present, Situation situation, Draft draft) {
-        ClientObjects seen = Wishes.seen(situation);
+        ClientObjects seen = ClientObjectWrites.seen(situation);
         List<ClientObject> objects =
                 present.<List<ClientObject>>map(List::of).orElseGet(() -> List.copyOf(seen.slices(NAME)));
         if (objects.isEmpty()) {
@@ -119,7 +123,8 @@ public final class ExternalServiceRule implements Rule.Repair {
             return;
         }
         ClientObject.Service service = present.orElseThrow();
-        Wishes.ensure(NAME, new ClientObject.Service(NAME, service.options(), service.ports(), ""), situation, draft);
+        ClientObjectWrites.ensure(
+                NAME, new ClientObject.Service(NAME, service.options(), service.ports(), ""), situation, draft);
         lead(new PodPorts(situation), situation, draft);
     }
 }

@@ -51,14 +51,14 @@ final class PodPorts {
                 holders.put(free, member.name());
             }
         }
-        Wishes.seen(situation)
+        ClientObjectWrites.seen(situation)
                 .service(ServiceName.EXTERNAL)
                 .filter(this::cannotBeChanged)
                 .ifPresent(this::shareOut);
     }
 
     private boolean cannotBeChanged(ClientObject.Service service) {
-        String key = new ClientAction.Write(service, Wishes.seen(situation)).key();
+        String key = new ClientAction.Write(service, ClientObjectWrites.seen(situation)).key();
         return Optional.ofNullable(situation.ledger().refusals().get(key))
                 .filter(Ledger.Refusal::definite)
                 .isPresent();
@@ -121,7 +121,8 @@ final class PodPorts {
     }
 
     private Stream<ClientObject.EndpointSlice> slices() {
-        return Wishes.seen(situation).slices(ServiceName.EXTERNAL).stream().filter(slice -> isOfPod(slice.port()));
+        return ClientObjectWrites.seen(situation).slices(ServiceName.EXTERNAL).stream()
+                .filter(slice -> isOfPod(slice.port()));
     }
 
     private static int number(String port) {
@@ -142,7 +143,7 @@ final class PodPorts {
         Stream<ClientObject.EndpointSlice> freed = slices().filter(slice -> !holders.containsKey(number(slice.port())))
                 .map(ClientObject.EndpointSlice::emptied);
         Stream<ClientObject.EndpointSlice> held = holders.entrySet().stream()
-                .map(holder -> Wishes.slice(
+                .map(holder -> ClientObjectWrites.slice(
                         ServiceName.EXTERNAL,
                         PREFIX + holder.getKey(),
                         Stream.ofNullable(situation.members().get(holder.getValue()))))

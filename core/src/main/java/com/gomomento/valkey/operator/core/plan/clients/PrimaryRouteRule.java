@@ -42,7 +42,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
                 .findFirst()
                 .ifPresentOrElse(
                         primary -> leadTo(primary, situation, draft),
-                        () -> Wishes.seen(situation)
+                        () -> ClientObjectWrites.seen(situation)
                                 .slice(ServiceName.PRIMARY)
                                 .ifPresent(slice -> takeOutEnded(slice, situation, draft)));
     }
@@ -50,7 +50,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
     private static void leadTo(Member primary, Situation situation, Draft draft) {
         if (primary.serves()) {
             Term term = new Term(primary.self().orElseThrow().epoch().value(), primary.liveId());
-            Wishes.ensure(
+            ClientObjectWrites.ensure(
                     ServiceName.PRIMARY,
                     ClientObject.EndpointSlice.ofPrimary(
                             primary.name(), primary.asPeer().ip(), term),
@@ -59,7 +59,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
             return;
         }
         Optional<String> obstacle = situation.members().values().stream()
-                .filter(_ -> !Wishes.isListed(primary, ServiceName.PRIMARY, situation))
+                .filter(_ -> !ClientObjectWrites.isListed(primary, ServiceName.PRIMARY, situation))
                 .filter(situation.missing()::mayHoldUnseen)
                 .findFirst()
                 .map(member -> member.name() + ", which may have newer data, answers or is gone");
@@ -83,7 +83,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
         if (Succession.missed(situation).contains(id) && due.isAfter(situation.now())) {
             draft.wakeBy(due);
         } else {
-            Wishes.ensure(ServiceName.PRIMARY, slice.emptied(), situation, draft);
+            ClientObjectWrites.ensure(ServiceName.PRIMARY, slice.emptied(), situation, draft);
         }
     }
 }

@@ -43,22 +43,22 @@ public final class StandaloneServicesRule implements Rule.Repair {
         for (ServiceName name : List.of(ServiceName.PRIMARY, ServiceName.REPLICAS)) {
             SortedMap<String, Integer> ports =
                     new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, ServerConfig.CLIENT_PORT));
-            Wishes.ensure(
+            ClientObjectWrites.ensure(
                     name, new ClientObject.Service(name, options(name, situation, draft), ports, ""), situation, draft);
         }
         Stream<Member> readable = situation.members().values().stream().filter(member -> isReadable(member, situation));
-        Wishes.ensure(
+        ClientObjectWrites.ensure(
                 ServiceName.REPLICAS,
-                Wishes.slice(ServiceName.REPLICAS, ClientObject.Service.CLIENT_PORT, readable),
+                ClientObjectWrites.slice(ServiceName.REPLICAS, ClientObject.Service.CLIENT_PORT, readable),
                 situation,
                 draft);
     }
 
     private static ServiceOptions options(ServiceName name, Situation situation, Draft draft) {
         ServiceOptions wanted = situation.spec().service();
-        return situation.basis() != Situation.Basis.PODS && Wishes.mayHave(wanted, name, situation, draft)
+        return situation.basis() != Situation.Basis.PODS && ClientObjectWrites.mayHave(wanted, name, situation, draft)
                 ? wanted
-                : Wishes.seen(situation)
+                : ClientObjectWrites.seen(situation)
                         .service(name)
                         .map(ClientObject.Service::options)
                         .orElse(ServiceOptions.INSIDE);
@@ -66,7 +66,7 @@ public final class StandaloneServicesRule implements Rule.Repair {
 
     private static boolean isReadable(Member member, Situation situation) {
         Optional<Member> primary = situation.shardOf(member).owner();
-        boolean listed = Wishes.isListed(member, ServiceName.REPLICAS, situation);
+        boolean listed = ClientObjectWrites.isListed(member, ServiceName.REPLICAS, situation);
         if (!member.live()) {
             return listed
                     && member.silent()

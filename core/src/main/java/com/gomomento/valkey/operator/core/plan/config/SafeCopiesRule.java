@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
@@ -85,7 +85,7 @@ public final class SafeCopiesRule implements Rule.Repair {
      */
     private static Optional<String> buffer(Member member, SortedMap<String, String> told, Situation situation) {
         long maxmemory = member.answer().orElseThrow().memory().maxBytes();
-        OptionalLong limit = CopyRoom.limit(member);
+        OptionalLong limit = FullSyncMemory.limit(member);
         Optional<Resources> made = ShardMemory.limits(member, situation).map(PodLimits::resources);
         if (maxmemory == 0 || limit.isEmpty() || made.isEmpty()) {
             return Optional.empty();
@@ -114,13 +114,13 @@ public final class SafeCopiesRule implements Rule.Repair {
         long pause = SlowSyncs.overruns(member, situation)
                 .map(times -> Backoff.after(times, FIRST_PAUSE, LONGEST_PAUSE).toSeconds())
                 .orElse(0L);
-        if (CopyRoom.isLacking(member, situation)) {
+        if (FullSyncMemory.isLacking(member, situation)) {
             return pause > Long.parseLong(CLOSED) ? Long.toString(pause) : CLOSED;
         }
         if (pause > 0) {
             return Long.toString(pause);
         }
-        boolean tight = CLOSED.equals(told.get(WAIT)) && !CopyRoom.isAmple(member, situation);
-        return tight && !CopyRoom.isCopied(member, situation) ? CLOSED : OPEN;
+        boolean tight = CLOSED.equals(told.get(WAIT)) && !FullSyncMemory.isAmple(member, situation);
+        return tight && !FullSyncMemory.isCopied(member, situation) ? CLOSED : OPEN;
     }
 }

@@ -9,12 +9,12 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.server.AsMade;
+import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
@@ -163,7 +163,7 @@ public final class UnprovenSpec {
     private static Optional<String> failure(Member member, Situation situation) {
         PodView pod = member.pod().orElseThrow();
         if (pod.finished()) {
-            String how = LastWords.of(pod);
+            String how = ServerExit.of(pod);
             return situation.deaths().diedSoon(member)
                     ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " has exited" : how)
                     : Optional.empty();
@@ -235,8 +235,8 @@ public final class UnprovenSpec {
 
     private static Optional<ClusterSpec> running(Member member, Situation situation) {
         PodView pod = member.pod().orElseThrow();
-        return AsMade.server(
+        return PodOrigin.server(
                         pod, member.version(), situation.inputs().directives().written(member))
-                .flatMap(server -> AsMade.of(pod, situation.spec().resolved().withServer(server)));
+                .flatMap(server -> PodOrigin.of(pod, situation.spec().resolved().withServer(server)));
     }
 }

@@ -10,8 +10,8 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
@@ -147,7 +147,7 @@ public final class FollowRule implements Rule.Repair {
             return Optional.of(member.name() + " has heard from all primaries");
         }
         return ShardMemory.obstacle(member, lead, situation)
-                .or(() -> lead.ownsSlots() && CopyRoom.isLacking(lead, situation)
+                .or(() -> lead.ownsSlots() && FullSyncMemory.isLacking(lead, situation)
                         ? Optional.of(lead.name() + " has the memory for a full sync")
                         : Optional.empty());
     }

@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -104,7 +104,7 @@ public final class MembershipRule implements Rule.Repair {
                 shard.seats().stream().filter(seat -> !seat.filled()).toList();
         // Only growth waits for a disk. A pod that replaces another one, or that slots need, comes all the same.
         if (missing > vacant.size() && situation.cluster().servedSlots().equals(SlotSet.ALL)) {
-            Optional<String> disk = DiskRoom.obstacleToChangeMembers(_ -> true, situation);
+            Optional<String> disk = FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation);
             if (disk.isPresent()) {
                 draft.because(Reason.Kind.BLOCKED, "shard " + shard.id().index() + " gets new pods", disk);
                 missing = vacant.size();

@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.Crowding;
+import com.gomomento.valkey.operator.core.plan.situation.CrowdedNode;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ public final class MoveApartRule implements Rule.Change {
                 || Filling.holdsChanges(situation).isPresent()) {
             return;
         }
-        Optional<Crowding.Move> move = new Crowding(situation).move();
+        Optional<CrowdedNode.Move> move = new CrowdedNode(situation).move();
         if (move.isEmpty()) {
             return;
         }

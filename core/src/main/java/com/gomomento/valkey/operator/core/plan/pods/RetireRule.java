@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
@@ -138,7 +138,7 @@ public final class RetireRule implements Rule.Repair {
         for (Seat seat : Removal.surplus(shard, situation)) {
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation)
-                        .or(() -> DiskRoom.obstacleToChangeMembers(other -> !other.is(victim), situation));
+                        .or(() -> FreeDiskSpace.obstacleToChangeMembers(other -> !other.is(victim), situation));
                 draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
                 if (obstacle.isEmpty()) {
                     delete(victim, GRACE_SECONDS, draft);

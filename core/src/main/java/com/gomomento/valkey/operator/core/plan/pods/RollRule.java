@@ -8,13 +8,13 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.Downgrade;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.plan.situation.Snapshots;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -72,7 +72,7 @@ public final class RollRule implements Rule.Change {
         // A drain has a deadline, so it does not wait for a mover. Nor does the repair of a replica that is too old for
         // its primary. A full disk holds neither up.
         Optional<String> obstacle = Filling.holdsChanges(situation)
-                .or(() -> DiskRoom.obstacleToChangeMembers(_ -> true, situation))
+                .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
                 .filter(_ -> drain(outdated, situation).isEmpty())
                 .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica))
                 .or(() -> obstacle(situation, draft))
@@ -135,9 +135,9 @@ public final class RollRule implements Rule.Change {
             if (next.isEmpty()) {
                 continue;
             }
-            Optional<String> obstacle = DiskRoom.obstacleToCopy(shard, situation)
+            Optional<String> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
                     .or(() -> ViewAgreement.obstacle(shard, next, situation))
-                    .or(() -> Snapshots.awaited(situation).filter(_ -> canWait(shard, situation)));
+                    .or(() -> BackupSources.awaited(situation).filter(_ -> canWait(shard, situation)));
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
                     return Optional.of("the back-off after the last crash in shard "

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.Crowding;
+import com.gomomento.valkey.operator.core.plan.situation.CrowdedNode;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -39,7 +39,7 @@ public final class SpreadRule implements Rule.Change {
                 || Filling.holdsChanges(situation).isPresent()) {
             return;
         }
-        Crowding crowding = new Crowding(situation);
+        CrowdedNode crowding = new CrowdedNode(situation);
         crowding.fullest()
                 .ifPresent(fullest -> step(fullest, crowding, situation).ifPresent(step -> {
                     Optional<String> obstacle = Succession.obstacle(step.heir(), step.owner(), situation);
@@ -65,7 +65,7 @@ public final class SpreadRule implements Rule.Change {
      * Returns the next planned failover. If the replicas of the fullest Kubernetes node's shards are on full Kubernetes nodes, too, a
      * primary of those Kubernetes nodes moves on first: this makes room for the one that is to come.
      */
-    private static Optional<Step> step(String fullest, Crowding crowding, Situation situation) {
+    private static Optional<Step> step(String fullest, CrowdedNode crowding, Situation situation) {
         Queue<String> machines = new ArrayDeque<>(Set.of(fullest));
         Set<String> seen = new HashSet<>(machines);
         while (!machines.isEmpty()) {

@@ -16,7 +16,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
@@ -58,13 +58,13 @@ final class MemberSize {
      * @return false if the server has enough without it
      */
     boolean makeRoom(Resources made, long needed) {
-        long noted = CopyRoom.noted(pod);
+        long noted = FullSyncMemory.noted(pod);
         // A pod that is not of the spec may note the memory of the spec, which the copy does not need.
         if ((noted == 0 || !situation.inputs().hasCurrentTemplate(member))
                 && needed <= sizing.asked().memoryBytes()) {
             return noted > 0;
         }
-        long wanted = CopyRoom.generous(needed, member);
+        long wanted = FullSyncMemory.generous(needed, member);
         long step = Math.max(
                 1, ShardMemory.limits(member, situation).orElseThrow().own().memoryBytes() / STEPS);
         long memory = Math.max(noted, (wanted + step - 1) / step * step);
@@ -91,8 +91,8 @@ final class MemberSize {
         }
         return pod.sizing().isEmpty()
                 ? Optional.of("this Kubernetes can't resize a running pod")
-                : resources.flatMap(made ->
-                        InPlaceResize.refusal(pod, ownCpu(pod, made), Long.toString(CopyRoom.noted(pod)), situation));
+                : resources.flatMap(made -> InPlaceResize.refusal(
+                        pod, ownCpu(pod, made), Long.toString(FullSyncMemory.noted(pod)), situation));
     }
 
     /** Asks for more CPU as well, unless the Kubernetes node has none to spare. */
@@ -126,7 +126,7 @@ final class MemberSize {
         if (maxmemory < most) {
             draft.waitUntil(member.name() + " has the maxmemory of the spec");
         } else if (!(sizing.settled() && sizing.inForce().equals(limits))) {
-            if (CopyRoom.noted(pod) == 0) {
+            if (FullSyncMemory.noted(pod) == 0) {
                 noteSize(pod, limits.memoryBytes(), situation, draft);
             } else {
                 resize(member, new ResizePod(pod, wanted.cpu(), wanted.memory()), draft)

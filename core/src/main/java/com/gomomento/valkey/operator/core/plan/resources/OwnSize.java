@@ -11,7 +11,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -27,7 +27,7 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
     private static final int DENIALS = 10;
 
     void keep() {
-        if (CopyRoom.noted(pod) > 0) {
+        if (FullSyncMemory.noted(pod) > 0) {
             restore(noted().own());
         } else if (!sizing.asked().equals(asMade())) {
             answerOthers();

@@ -10,13 +10,13 @@ import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.plan.situation.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -61,13 +61,15 @@ public final class ResizeRule implements Rule.Repair {
                             "resizing pods in place, " + (pods - changing.size()) + " of " + pods + " done"));
         }
         boolean fits = declared && lack.isEmpty();
-        Set<NodeName> backedUp = Snapshots.sources(situation);
+        Set<NodeName> backedUp = BackupSources.sources(situation);
         for (Member member : situation.live()) {
             Optional<PodView> pod = member.pod().filter(view -> !view.terminating());
-            if (pod.isEmpty() && CopyRoom.isCopied(member, situation) && CopyRoom.isLacking(member, situation)) {
+            if (pod.isEmpty()
+                    && FullSyncMemory.isCopied(member, situation)
+                    && FullSyncMemory.isLacking(member, situation)) {
                 tellLack(
                         member,
-                        CopyRoom.needed(member, situation),
+                        FullSyncMemory.needed(member, situation),
                         "a full sync",
                         Optional.of("it was deleted"),
                         situation,
@@ -94,8 +96,8 @@ public final class ResizeRule implements Rule.Repair {
     private static boolean setsMaxmemory(Member member, PodView pod, Situation situation, Draft draft) {
         long wanted = ServerConfig.maxmemory(situation.inputs().templates().specOf(pod.shard()));
         long most = member.answer().orElseThrow().memory().maxBytes();
-        OptionalLong limit = CopyRoom.limit(member);
-        boolean noted = CopyRoom.noted(pod) > 0;
+        OptionalLong limit = FullSyncMemory.limit(member);
+        boolean noted = FullSyncMemory.noted(pod) > 0;
         boolean changes = situation.inputs().hasCurrentTemplate(member) ? noted && most != wanted : most > wanted;
         if (!changes
                 || limit.isEmpty()
@@ -120,12 +122,13 @@ public final class ResizeRule implements Rule.Repair {
 
     private static void apply(
             Member member, PodView pod, boolean changes, boolean backedUp, Situation situation, Draft draft) {
-        boolean copied = CopyRoom.isCopied(member, situation) || draft.isCopySource(member);
+        boolean copied = FullSyncMemory.isCopied(member, situation) || draft.isCopySource(member);
         // A server has one child process at a time, and a full sync needs more than a rewrite.
         boolean forks = copied || Rewrites.isDue(member);
-        long needed =
-                copied ? CopyRoom.needed(member, situation) : forks ? CopyRoom.neededForRewrite(member, situation) : 0;
-        if (forks && CopyRoom.lacks(needed, member, situation)) {
+        long needed = copied
+                ? FullSyncMemory.needed(member, situation)
+                : forks ? FullSyncMemory.neededForRewrite(member, situation) : 0;
+        if (forks && FullSyncMemory.lacks(needed, member, situation)) {
             tellLack(
                     member,
                     needed,
@@ -140,10 +143,10 @@ public final class ResizeRule implements Rule.Repair {
         }
         // A pod that has its limits from others can borrow memory, too, and its note says which size is its own.
         boolean lacksNote = !made.get().limitsBoth()
-                && CopyRoom.noted(pod) > 0
+                && FullSyncMemory.noted(pod) > 0
                 && SizeNote.of(pod).isEmpty();
         if (pod.sizing().isEmpty() || lacksNote) {
-            if (CopyRoom.noted(pod) > 0 && situation.inputs().hasCurrentTemplate(member)) {
+            if (FullSyncMemory.noted(pod) > 0 && situation.inputs().hasCurrentTemplate(member)) {
                 MemberSize.noteSize(pod, 0, situation, draft);
             }
             return;
@@ -155,7 +158,7 @@ public final class ResizeRule implements Rule.Repair {
         // A backup or a rewrite may be waiting for just this change.
         if ((backedUp || forks)
                 && !changes
-                && size.makeRoom(made.get(), backedUp ? CopyRoom.neededForBackup(member, situation) : needed)) {
+                && size.makeRoom(made.get(), backedUp ? FullSyncMemory.neededForBackup(member, situation) : needed)) {
             return;
         }
         if (changes) {
@@ -179,7 +182,7 @@ public final class ResizeRule implements Rule.Repair {
     /** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
     private static boolean awaitsItsMaxmemory(Member member, Situation situation) {
         return situation.basis() != Situation.Basis.DECLARED
-                && CopyRoom.noted(member.pod().orElseThrow()) > 0
+                && FullSyncMemory.noted(member.pod().orElseThrow()) > 0
                 && member.answer().orElseThrow().memory().maxBytes()
                         < ShardMemory.limits(member, situation).orElseThrow().maxmemoryAsMade();
     }
@@ -188,7 +191,7 @@ public final class ResizeRule implements Rule.Repair {
     private static void tellLack(
             Member member, long needed, String purpose, Optional<String> refusal, Situation situation, Draft draft) {
         draft.wakeWithin(POLL);
-        long limit = CopyRoom.limit(member, situation).orElseThrow();
+        long limit = FullSyncMemory.limit(member, situation).orElseThrow();
         refusal.ifPresent(why -> draft.because(
                 Reason.Kind.BLOCKED,
                 member.name() + " lacks " + mebibytes(needed - limit)

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.rule;
 
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Ledger;
@@ -9,7 +10,6 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction.BumpEpoch;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
-import com.gomomento.valkey.operator.core.rescue.Suspect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -161,7 +161,7 @@ public final class EpochLead {
 
     /** True if a member does not answer, and no kubelet has seen it end. A pod that was deleted by force may still run. */
     private static boolean mayRunUnseen(Member member, Situation situation) {
-        boolean ended = member.pod().filter(Suspect::wasSeenToEnd).isPresent()
+        boolean ended = member.pod().filter(PodView::wasSeenToEnd).isPresent()
                 || Optional.ofNullable(situation.ledger().endings().get(member.name()))
                         .filter(Ledger.End::finished)
                         .isPresent();

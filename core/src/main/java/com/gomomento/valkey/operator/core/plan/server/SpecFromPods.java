@@ -57,7 +57,7 @@ public final class SpecFromPods {
     }
 
     private static Optional<ClusterSpec> of(PodView pod, ClusterDeclaration declaration, Observation observation) {
-        Optional<ServerSpec> server = AsMade.server(
+        Optional<ServerSpec> server = PodOrigin.server(
                 pod,
                 observation.report(pod.name()) instanceof NodeReport.Reachable answer
                         ? Member.version(answer.version())
@@ -82,7 +82,7 @@ public final class SpecFromPods {
                 podAnnotations,
                 endpoint(declaration, observation));
         // The declaration may have a newer placement than the pod.
-        return AsMade.of(pod, spec);
+        return PodOrigin.of(pod, spec);
     }
 
     /** A server that asked for certificates which its peers can't show would shut out its replicas and the operator. */

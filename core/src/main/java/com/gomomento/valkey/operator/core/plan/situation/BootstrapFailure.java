@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +34,8 @@ public final class BootstrapFailure {
                 + exit.reason()
                 + exit.exitCode().map(code -> ", exit code " + code).orElse("")
                 + ": "
-                + LastWords.explained(
-                        LastWords.lastLine(exit.message()),
+                + ServerExit.explained(
+                        ServerExit.lastLine(exit.message()),
                         inputs.spec().server().version()));
     }
 

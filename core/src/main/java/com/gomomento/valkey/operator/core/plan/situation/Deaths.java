@@ -4,9 +4,9 @@ import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ public final class Deaths {
                                     last.name(),
                                     uids,
                                     cluster.now(),
-                                    last.finished() ? LastWords.of(last) : "it stopped answering before it had joined",
+                                    last.finished() ? ServerExit.of(last) : "it stopped answering before it had joined",
                                     inputs.fingerprint())));
         });
         return crashes;

@@ -75,7 +75,7 @@ public final class Filling {
         return of(situation)
                 .filter(Fill::needsMover)
                 .map(fill -> "the " + fill.user().purpose() + " is over")
-                .or(() -> Snapshots.running(situation).map(_ -> "the backup is over"));
+                .or(() -> BackupSources.running(situation).map(_ -> "the backup is over"));
     }
 
     /** Like {@link #holdsChanges}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */

@@ -65,7 +65,7 @@ public final class MemoryFit {
         return evicts(spec)
                 && (spec.server().directives().containsKey("maxmemory")
                         || (member.answer().orElseThrow().memory().maxBytes() > 0
-                                && CopyRoom.limit(member).isPresent()));
+                                && FullSyncMemory.limit(member).isPresent()));
     }
 
     /** Returns an amount of bytes for a message, such as {@code 128 MiB}. */

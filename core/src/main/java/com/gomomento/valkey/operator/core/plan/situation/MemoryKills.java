@@ -5,8 +5,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
 
     static MemoryKills of(ObservedCluster cluster) {
         if (cluster.published().flatMap(ClusterStatus::memoryKills).isEmpty()
-                && cluster.kubernetes().pods().values().stream().noneMatch(LastWords::outOfMemory)) {
+                && cluster.kubernetes().pods().values().stream().noneMatch(ServerExit::outOfMemory)) {
             return new MemoryKills(List.of(), List.of());
         }
         Map<NodeName, Kill> kills = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
                 .flatMap(List::stream)
                 .forEach(kill -> kills.put(kill.node(), kill));
         List<Kill> seen = cluster.kubernetes().pods().values().stream()
-                .filter(pod -> LastWords.outOfMemory(pod) && !kills.containsKey(pod.name()))
+                .filter(pod -> ServerExit.outOfMemory(pod) && !kills.containsKey(pod.name()))
                 .map(pod -> seen(pod, cluster))
                 .toList();
         List<Kill> all = Stream.concat(kills.values().stream(), seen.stream())

@@ -95,7 +95,7 @@ public final class SlowSyncs {
     }
 
     private static Duration patience(Member primary, Situation situation) {
-        Duration estimate = Duration.ofSeconds(SLACK * (long) CopyRoom.seconds(primary, situation));
+        Duration estimate = Duration.ofSeconds(SLACK * (long) FullSyncMemory.seconds(primary, situation));
         return estimate.compareTo(LEAST_PATIENCE) > 0 ? estimate : LEAST_PATIENCE;
     }
 

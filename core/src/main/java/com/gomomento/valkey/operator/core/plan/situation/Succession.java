@@ -51,7 +51,7 @@ public final class Succession {
 
     /** Returns why clients would be worse off with this live replica as their primary, as a clause. Waiting may never mend that. */
     public static Optional<String> unfitness(Member member, Member owner, Situation situation) {
-        return DiskRoom.obstacleToLead(member, owner, situation)
+        return FreeDiskSpace.obstacleToLead(member, owner, situation)
                 .or(() -> OutsideClients.obstacle(member, owner, situation));
     }
 

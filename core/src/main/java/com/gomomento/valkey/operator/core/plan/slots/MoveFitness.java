@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.OutsideClients;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -24,9 +24,9 @@ final class MoveFitness {
     /** True if a disk lacks room, which users are told. All servers of both shards would sync each write, and exit on the first that fails. */
     static boolean lacksDisk(Shard from, Shard to, long arrivingBytes, Situation situation, Draft draft) {
         Optional<String> obstacle = Stream.concat(
-                        from.live().stream().flatMap(member -> DiskRoom.obstacle(member, 0, situation).stream()),
+                        from.live().stream().flatMap(member -> FreeDiskSpace.obstacle(member, 0, situation).stream()),
                         to.live().stream()
-                                .flatMap(member -> DiskRoom.obstacle(member, arrivingBytes, situation).stream()))
+                                .flatMap(member -> FreeDiskSpace.obstacle(member, arrivingBytes, situation).stream()))
                 .findFirst();
         if (obstacle.isPresent()) {
             // A larger volume may need a rolling update.

@@ -16,8 +16,8 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -76,10 +76,10 @@ public final class RebalanceRule implements Rule.Change {
         }
         List<SlotHolder> holders = SlotHolder.of(situation);
         // A mover writes to one primary of each shard, so it waits for these moves. All others wait for the mover.
-        Optional<ShareOut> forMover = Filling.of(situation)
-                .map(fill -> ShareOut.ofSecondPrimaries(holders, fill.isBootstrapping()))
+        Optional<SlotDistribution> forMover = Filling.of(situation)
+                .map(fill -> SlotDistribution.ofSecondPrimaries(holders, fill.isBootstrapping()))
                 .filter(within -> !within.moves().isEmpty());
-        ShareOut shareOut = forMover.orElseGet(() -> ShareOut.of(holders, situation));
+        SlotDistribution shareOut = forMover.orElseGet(() -> SlotDistribution.of(holders, situation));
         // While a migration runs, its slots still count as the source's. That is different only if the spec has
         // changed meanwhile.
         int remaining = Math.max(
@@ -131,7 +131,7 @@ public final class RebalanceRule implements Rule.Change {
 
     /** Starts each move that can begin now. Returns what the first of the others waits for, unless users were told already. */
     private static Optional<String> startAll(
-            ShareOut shareOut, List<SlotHolder> holders, Situation situation, Draft draft) {
+            SlotDistribution shareOut, List<SlotHolder> holders, Situation situation, Draft draft) {
         Set<NodeId> busy = new TreeSet<>(situation.cluster().moving());
         long[] arrivingBytes = new long[holders.size()];
         shareOut.moves()
@@ -228,7 +228,7 @@ public final class RebalanceRule implements Rule.Change {
                             + " stay there until a primary that is down is back or replaced, because the other primaries would lose their majority");
             return Optional.empty();
         }
-        if (method == Method.ATOMIC && CopyRoom.isLackingToMove(atOnceBytes, source, situation)) {
+        if (method == Method.ATOMIC && FullSyncMemory.isLackingToMove(atOnceBytes, source, situation)) {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory for a full sync");
         }

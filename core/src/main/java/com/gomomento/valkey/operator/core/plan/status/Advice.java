@@ -7,12 +7,12 @@ import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.DirectiveFaults;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class Advice {
                 .filter(member -> member.pod().orElseThrow().image().equals(server.image()))
                 .findFirst()
                 .flatMap(Member::version)
-                .flatMap(runs -> LastWords.wrongVersion(runs, server.version()))
+                .flatMap(runs -> ServerExit.wrongVersion(runs, server.version()))
                 .ifPresent(sentences::add);
         if (!server.resources().limitsMemory() && !allHaveLimits(situation)) {
             sentences.add(
@@ -76,7 +76,8 @@ public final class Advice {
                 .filter(member -> !member.lost() && member.pod().isPresent())
                 .toList();
         return !members.isEmpty()
-                && members.stream().allMatch(member -> CopyRoom.limit(member).isPresent());
+                && members.stream()
+                        .allMatch(member -> FullSyncMemory.limit(member).isPresent());
     }
 
     /** Notes directives that harm the cluster, and those that have no effect. */

@@ -7,8 +7,8 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -105,7 +105,7 @@ final class ClusterDiagnosis {
 
     private static void tellCrash(Shard shard, Ledger.Crashes crashes, Situation situation, Draft draft) {
         draft.because(
-                situation.hasBeenActive() && LastWords.blameInput(crashes.lastWords())
+                situation.hasBeenActive() && ServerExit.blameInput(crashes.lastWords())
                         ? Reason.Kind.INPUT
                         : Reason.Kind.CRASHING,
                 "pod " + crashes.lastNode() + " of shard " + shard.id().index() + " crashed soon after its start, "
@@ -113,7 +113,7 @@ final class ClusterDiagnosis {
                         + (crashes.lastWords().isEmpty()
                                 ? ""
                                 : ": "
-                                        + LastWords.explained(
+                                        + ServerExit.explained(
                                                 crashes.lastWords(),
                                                 situation.spec().server().version())));
     }

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.situation.Crowding;
+import com.gomomento.valkey.operator.core.plan.situation.CrowdedNode;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class MachineConditions {
         if (state != ClusterState.ACTIVE) {
             return situation.cluster().published().flatMap(status -> status.condition(AT_RISK));
         }
-        return new Crowding(situation)
+        return new CrowdedNode(situation)
                 .risk()
                 .map(
                         risk -> new Condition(

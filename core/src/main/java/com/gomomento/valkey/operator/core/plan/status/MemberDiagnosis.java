@@ -5,8 +5,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
@@ -79,7 +79,7 @@ final class MemberDiagnosis {
             // A server that was told to stop has no last words worth reading.
             String how = member.pod()
                     .filter(pod -> pod.exit().flatMap(PodView.Exit::exitCode).orElse(1) != 0)
-                    .map(LastWords::of)
+                    .map(ServerExit::of)
                     .filter(words -> !words.isEmpty())
                     .map(words -> " (" + words + ")")
                     .orElse("");
@@ -123,7 +123,7 @@ final class MemberDiagnosis {
                 Reason.Kind.BLOCKED,
                 "pod " + member.name()
                         + " serves, but can't become Ready again because another of its containers has exited ("
-                        + member.pod().map(LastWords::of).orElse("") + "); delete the pod to have it replaced");
+                        + member.pod().map(ServerExit::of).orElse("") + "); delete the pod to have it replaced");
     }
 
     /** Warns, because restarting a kubelet ends the servers of its pods. */

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
@@ -68,7 +68,7 @@ final class SizeConditions {
                                         "pod " + pod.name() + " keeps "
                                                 + amount(sizing.inForce().memoryBytes())
                                                 + " of memory from a full sync until it is replaced, because Kubernetes does not take memory back")
-                                .filter(_ -> CopyRoom.noted(pod) == 0
+                                .filter(_ -> FullSyncMemory.noted(pod) == 0
                                         && sizing.settled()
                                         && sizing.inForce().memoryBytes()
                                                 > limits.own().memoryBytes())));

@@ -85,7 +85,7 @@ public final class StatusWriter {
                                 .endpoint()
                                 .clientHost(situation.metadata().key()) + ":" + ServerConfig.CLIENT_PORT,
                 StatusDetails.NONE
-                        .withExternal(Outside.of(situation))
+                        .withExternal(ExternalStatus.of(situation))
                         .withCertificate(CertificateExpiry.validity(situation))
                         .withBackup(backup)
                         .withFill(draft.fill().next()));

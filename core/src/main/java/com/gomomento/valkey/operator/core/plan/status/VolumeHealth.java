@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -124,7 +124,7 @@ public final class VolumeHealth {
                 .or(() -> risk(
                         "DiskFilling",
                         situation,
-                        (member, _, _) -> DiskRoom.isFilling(member, 0, situation),
+                        (member, _, _) -> FreeDiskSpace.isFilling(member, 0, situation),
                         VolumeHealth::filling))
                 .or(
                         () -> risk(

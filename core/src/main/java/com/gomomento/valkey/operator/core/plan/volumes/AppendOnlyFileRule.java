@@ -5,9 +5,9 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.situation.CopyRoom;
-import com.gomomento.valkey.operator.core.plan.situation.DiskRoom;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
+import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.Rewrites;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -60,7 +60,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
 
     /** A server that syncs each write exits on the first that fails, where another only refuses writes. So it needs room to begin with that. */
     private static Storage.Fsync fsync(Member member, boolean moves, Situation situation, Draft draft) {
-        Optional<String> lack = DiskRoom.obstacle(member, 0, situation);
+        Optional<String> lack = FreeDiskSpace.obstacle(member, 0, situation);
         boolean begun = Filling.closes(member, situation)
                 || situation.shardOf(member).live().stream()
                         .anyMatch(mate -> situation.cluster().moving().contains(mate.liveId()));
@@ -69,7 +69,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
             return moves && lack.isEmpty() ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND;
         }
         // Open slots keep a rolling update from bringing larger volumes, so only a disk that fails holds them up.
-        if (lack.isEmpty() || member.syncsEachWrite() || (begun && !DiskRoom.isFailing(member, situation))) {
+        if (lack.isEmpty() || member.syncsEachWrite() || (begun && !FreeDiskSpace.isFailing(member, situation))) {
             return Storage.Fsync.ALWAYS;
         }
         draft.because(Reason.Kind.BLOCKED, "pod " + member.name() + " begins to sync each write", lack);
@@ -90,11 +90,13 @@ public final class AppendOnlyFileRule implements Rule.Repair {
     private static long rewriteFrom(Member member, SortedMap<String, String> told, Situation situation) {
         long usual = VolumeDirectives.USUAL_REWRITE_FROM;
         boolean closed = !told.getOrDefault(VolumeDirectives.REWRITE_FROM, "").equals(Long.toString(usual));
-        long needed = CopyRoom.neededForRewrite(member, situation);
+        long needed = FullSyncMemory.neededForRewrite(member, situation);
         // Without a rewrite that waits, the gate opens only with memory to spare. Otherwise it would follow every
         // change of the load.
-        boolean putOff = CopyRoom.lacks(
-                closed && !Rewrites.isDue(member) ? CopyRoom.generous(needed, member) : needed, member, situation);
+        boolean putOff = FullSyncMemory.lacks(
+                closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
+                member,
+                situation);
         return putOff
                 ? Math.max(
                         usual,

@@ -14,7 +14,7 @@ import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.server.AsMade;
+import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -49,7 +49,7 @@ final class LastPod {
             placementText(member, situation).ifPresent(text -> notes.put(PLACEMENT, text.isEmpty() ? ANYWHERE : text));
         });
         if (member.live() && !Outage.isStarting(member, situation)) {
-            AsMade.server(
+            PodOrigin.server(
                             member.pod().orElseThrow(),
                             member.version(),
                             situation.inputs().directives().written(member))

@@ -7,8 +7,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.plan.member.LastWords;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -57,13 +57,14 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** True if the user lets the shard start from this volume although data is lost by that. */
     static boolean isAccepted(Volume volume, Situation situation) {
-        return Skips.names(situation.metadata().annotation(ACCEPT).orElse("")).contains(volume.name());
+        return SkippedVolumes.names(situation.metadata().annotation(ACCEPT).orElse(""))
+                .contains(volume.name());
     }
 
     /** True if the last server of the shard has ended at a command of its file. */
     boolean hasFailedAtACommand() {
         return Optional.ofNullable(situation.deaths().crashes().get(volume.shard()))
-                .filter(crashes -> LastWords.blameACommand(crashes.lastWords()))
+                .filter(crashes -> ServerExit.blameACommand(crashes.lastWords()))
                 .isPresent();
     }
 
@@ -79,7 +80,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** Returns the command that accepts a partial load. */
     private String offer(String price) {
-        return Skips.offer(price, situation.metadata().key(), ACCEPT, volume.name());
+        return SkippedVolumes.offer(price, situation.metadata().key(), ACCEPT, volume.name());
     }
 
     /** True if the server has skipped commands without the user's word, as one that an earlier release has started does. */
@@ -120,7 +121,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                         ? " without " + skipped(server) + " of its commands, which the log of the server names"
                         : " with less memory than its data needs, and evicts keys"));
         List<Volume> others = outage.candidates().stream()
-                .map(Candidate::volume)
+                .map(CandidateVolume::volume)
                 .filter(other -> !other.name().equals(volume.name())
                         && VolumeNotes.standing(other) != VolumeNotes.Standing.SKIPPED)
                 .toList();

@@ -37,15 +37,15 @@ import java.util.stream.Stream;
 record Outage(
         ShardId shard,
         List<Member> members,
-        List<Candidate> candidates,
-        List<Candidate> own,
+        List<CandidateVolume> candidates,
+        List<CandidateVolume> own,
         Optional<Member> starting,
-        Optional<Candidate> best) {
+        Optional<CandidateVolume> best) {
 
     private static final Duration AWAY = Duration.ofMinutes(1);
 
     /** Returns the shards that may have slots or keys which no live server has, in the order of their ids. */
-    static List<Outage> all(Situation situation, Skips skips) {
+    static List<Outage> all(Situation situation, SkippedVolumes skips) {
         // The taker of a move has keys of slots that it does not own yet.
         boolean whole = situation.missing().servedInAll().equals(SlotSet.ALL)
                 && situation.cluster().moving().stream().allMatch(id -> Succession.isLive(id, situation));
@@ -61,7 +61,8 @@ record Outage(
     }
 
     /** A shard with a live copy has an outage only of its displaced volumes. */
-    private static Optional<Outage> ofShard(ShardId id, List<Volume> volumes, Skips skips, Situation situation) {
+    private static Optional<Outage> ofShard(
+            ShardId id, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
         Optional<Shard> shard = Optional.ofNullable(situation.shards().get(id));
         List<Member> members = shard.map(Shard::members).orElse(List.of());
         if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation)).isEmpty()) {
@@ -80,10 +81,11 @@ record Outage(
         return Optional.of(of(users, displaced, skips, situation));
     }
 
-    private static Outage of(List<Member> members, List<Volume> volumes, Skips skips, Situation situation) {
-        List<Candidate> candidates =
-                volumes.stream().map(volume -> Candidate.of(volume, situation)).toList();
-        List<Candidate> own = StrayVolumes.without(candidates, situation);
+    private static Outage of(List<Member> members, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
+        List<CandidateVolume> candidates = volumes.stream()
+                .map(volume -> CandidateVolume.of(volume, situation))
+                .toList();
+        List<CandidateVolume> own = StrayVolumes.without(candidates, situation);
         return new Outage(
                 volumes.getFirst().shard(),
                 members,
@@ -92,8 +94,8 @@ record Outage(
                 members.stream().filter(member -> isStarting(member, situation)).findFirst(),
                 own.stream()
                         .filter(candidate -> candidate.isUsable() && !skips.has(candidate.volume()))
-                        .max(Candidate.BY_DATA)
-                        .map(best -> UnnotedHeirs.orElse(best, own, skips, situation)));
+                        .max(CandidateVolume.BY_DATA)
+                        .map(best -> UnseenPromotions.orElse(best, own, skips, situation)));
     }
 
     private static boolean mayHaveData(Volume volume, Situation situation) {
@@ -108,7 +110,7 @@ record Outage(
         return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;
     }
 
-    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, Skips skips, Situation situation) {
+    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
@@ -148,7 +150,7 @@ record Outage(
      * may have been cut off for hours. Also true if the replica's primary has long been replaced by a later one, whose volume has the
      * data. The replica takes over only if the user skips that volume.
      */
-    private static boolean isBehindAVolume(Member replica, Skips skips, Situation situation) {
+    private static boolean isBehindAVolume(Member replica, SkippedVolumes skips, Situation situation) {
         return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skips.has(volume));
     }
 
@@ -179,7 +181,7 @@ record Outage(
 
     /** Returns what the {@code nodes.conf} of the best volume says, if that is a primary's. */
     Optional<Reading.Nodes> nodesOfPrimary() {
-        return best.filter(Candidate::isOfPrimary).flatMap(Candidate::nodes);
+        return best.filter(CandidateVolume::isOfPrimary).flatMap(CandidateVolume::nodes);
     }
 
     /** True if a member was put on an old volume, and the operator has not let it join the cluster yet. */
@@ -225,7 +227,7 @@ record Outage(
                         // A new server is a primary without slots, too, and its epoch rises when it collides with
                         // another's.
                         .filter(candidate -> !candidate.slots().isEmpty() || (candidate.led() && !candidate.isBlank()))
-                        .max(Comparator.comparingLong(Candidate::epoch).thenComparing(Candidate::led))
-                        .flatMap(Candidate::position));
+                        .max(Comparator.comparingLong(CandidateVolume::epoch).thenComparing(CandidateVolume::led))
+                        .flatMap(CandidateVolume::position));
     }
 }

@@ -49,14 +49,14 @@ public final class RecoveryRule implements Rule.Repair {
                 || (volumes.own().isEmpty() && volumes.readers().isEmpty())) {
             return;
         }
-        Skips skips = new Skips(situation);
+        SkippedVolumes skips = new SkippedVolumes(situation);
         List<Outage> outages = Outage.all(situation, skips);
-        Promotions promotions = new Promotions(situation, outages);
-        Readers.keepFor(
+        PossiblePromotions promotions = new PossiblePromotions(situation, outages);
+        VolumeReaders.keepFor(
                 outages.stream()
                         .flatMap(outage -> outage.candidates().stream()
                                 .filter(candidate ->
-                                        !StartRoom.mustDropReading(candidate, outage, promotions, situation)))
+                                        !RoomForRecovery.mustDropReading(candidate, outage, promotions, situation)))
                         .filter(candidate -> !skips.has(candidate.volume()))
                         .toList(),
                 situation,
@@ -69,7 +69,7 @@ public final class RecoveryRule implements Rule.Repair {
             if (outage.starting().isPresent()) {
                 draft.volumes().recover(outage.shard());
                 Rejoin.advance(outage.starting().get(), outage, skips, situation, draft);
-            } else if (new Waits(outage, skips, situation, draft).any(promotions)) {
+            } else if (new RecoveryWaits(outage, skips, situation, draft).any(promotions)) {
                 draft.volumes().recover(outage.shard());
             } else {
                 decided.add(outage);
@@ -77,17 +77,17 @@ public final class RecoveryRule implements Rule.Repair {
         }
         if (!decided.isEmpty() && awaitsOthers(outages, skips, situation)) {
             decided.forEach(outage -> draft.volumes().recover(outage.shard()));
-            draft.because(Reason.Kind.UNSERVED, Waits.READING);
+            draft.because(Reason.Kind.UNSERVED, RecoveryWaits.READING);
         } else if (!decided.isEmpty()) {
-            start(decided, new Starts(situation, outages), promotions, skips, situation, draft);
+            start(decided, new StartSlots(situation, outages), promotions, skips, situation, draft);
         }
         if (draft.volumes().recovers()) {
-            new StartRoom(situation, draft).make(outages, skips, promotions);
+            new RoomForRecovery(situation, draft).make(outages, skips, promotions);
             draft.wakeWithin(situation.isStuck() ? POLL.multipliedBy(5) : POLL);
         }
     }
 
-    private static boolean awaitsOthers(List<Outage> outages, Skips skips, Situation situation) {
+    private static boolean awaitsOthers(List<Outage> outages, SkippedVolumes skips, Situation situation) {
         boolean unread = outages.stream()
                 .filter(outage -> outage.starting().isEmpty())
                 .flatMap(outage ->
@@ -102,18 +102,23 @@ public final class RecoveryRule implements Rule.Repair {
     }
 
     /** A takeover goes ahead even if its note can't be written. So a reading that is on its way counts also beside a primary's volume. */
-    private static boolean isWorthAWait(Candidate unread, Outage outage, Situation situation) {
-        return outage.best().filter(Candidate::isOfPrimary).isEmpty()
-                || (!unread.isSuperseded() && Readers.isOnItsWay(unread.volume(), situation));
+    private static boolean isWorthAWait(CandidateVolume unread, Outage outage, Situation situation) {
+        return outage.best().filter(CandidateVolume::isOfPrimary).isEmpty()
+                || (!unread.isSuperseded() && VolumeReaders.isOnItsWay(unread.volume(), situation));
     }
 
     private static void start(
-            List<Outage> decided, Starts starts, Promotions promotions, Skips skips, Situation situation, Draft draft) {
+            List<Outage> decided,
+            StartSlots starts,
+            PossiblePromotions promotions,
+            SkippedVolumes skips,
+            Situation situation,
+            Draft draft) {
         long currentEpoch = starts.epoch(decided.getLast().shard());
         Set<NodeName> chosen = new HashSet<>();
         for (Outage outage : decided) {
             outage.candidates().stream()
-                    .map(Candidate::volume)
+                    .map(CandidateVolume::volume)
                     .filter(skips::has)
                     .forEach(volume ->
                             draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name()));
@@ -121,7 +126,7 @@ public final class RecoveryRule implements Rule.Repair {
                     .filter(candidate -> outage.best().isEmpty() && candidate.isBlank())
                     .forEach(blank -> draft.volumes().note(blank.volume(), VolumeNotesRule.BLANK, "true"));
             outage.best().flatMap(best -> starts.of(best, currentEpoch)).ifPresent(start -> {
-                Candidate best = outage.best().orElseThrow();
+                CandidateVolume best = outage.best().orElseThrow();
                 draft.volumes().recover(outage.shard());
                 if (lacksWrites(best, outage, promotions)) {
                     draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
@@ -136,7 +141,7 @@ public final class RecoveryRule implements Rule.Repair {
                         .ifPresent(nodes -> draft.volumes()
                                 .note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position())));
                 // The new note of its position no longer tells that.
-                if (best.nodes().isPresent() && UnnotedHeirs.wasPromotedUnseen(best)) {
+                if (best.nodes().isPresent() && UnseenPromotions.wasPromotedUnseen(best)) {
                     draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
                 }
                 LastPod.noteReader(best.volume(), situation, draft);
@@ -146,7 +151,7 @@ public final class RecoveryRule implements Rule.Repair {
     }
 
     /** True unless the volume is that of the shard's last primary. */
-    private static boolean lacksWrites(Candidate best, Outage outage, Promotions promotions) {
+    private static boolean lacksWrites(CandidateVolume best, Outage outage, PossiblePromotions promotions) {
         return !best.isOfPrimary()
                 || outage.own().stream()
                         .filter(other -> !other.equals(best))
@@ -169,7 +174,7 @@ public final class RecoveryRule implements Rule.Repair {
                         .filter(_ -> NewMembers.addressIsWatched(situation, draft)))
                 .or(() -> Optional.of("the PersistentVolumeClaims say which was the last primary's")
                         .filter(_ -> outage.own().stream()
-                                .anyMatch(candidate -> LastRoute.correction(candidate.volume(), situation)
+                                .anyMatch(candidate -> PrimaryEndpointSlice.correction(candidate.volume(), situation)
                                         .isPresent())));
         draft.because(
                 Reason.Kind.UNSERVED,

@@ -44,7 +44,7 @@ final class Rejoin {
         }
     }
 
-    static void advance(Member member, Outage outage, Skips skips, Situation situation, Draft draft) {
+    static void advance(Member member, Outage outage, SkippedVolumes skips, Situation situation, Draft draft) {
         Start start = member.start().orElseThrow();
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         String words = "starting shard " + outage.shard().index() + " from volume " + start.volume() + " in pod "
@@ -93,7 +93,8 @@ final class Rejoin {
     }
 
     /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
-    private static String offer(Member member, Volume volume, Outage outage, Skips skips, Situation situation) {
+    private static String offer(
+            Member member, Volume volume, Outage outage, SkippedVolumes skips, Situation situation) {
         Optional<String> trouble = member.machine()
                 .filter(_ -> Outage.isOnUnreadyMachine(member, situation))
                 .map(name -> ", whose Kubernetes node " + name + " is not ready")

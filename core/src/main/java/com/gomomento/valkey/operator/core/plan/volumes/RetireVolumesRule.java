@@ -45,7 +45,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (volumes.own().isEmpty() || draft.volumes().recovers()) {
             return;
         }
-        Skips skips = new Skips(situation);
+        SkippedVolumes skips = new SkippedVolumes(situation);
         SortedMap<ShardId, List<Volume>> unused = new TreeMap<>();
         for (Volume volume : volumes.own()) {
             if (volume.terminating()

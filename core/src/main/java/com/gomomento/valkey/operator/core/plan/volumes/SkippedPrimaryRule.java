@@ -37,7 +37,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     }
 
     private static void giveUp(Volume volume, Member replica, Situation situation, Draft draft) {
-        boolean skipped = new Skips(situation).has(volume);
+        boolean skipped = new SkippedVolumes(situation).has(volume);
         if (skipped) {
             draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name());
         }

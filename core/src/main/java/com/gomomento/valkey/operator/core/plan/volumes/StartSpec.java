@@ -121,8 +121,8 @@ record StartSpec(Volume volume, Situation situation) {
             }
         } else if (ended
                 || made.stream().anyMatch(member -> member.blocked() && isOlder(member, PATIENCE))
-                || (outage.best().map(Candidate::volume).equals(Optional.of(volume))
-                        && StartRoom.refusalOfStart(outage, situation).isPresent())) {
+                || (outage.best().map(CandidateVolume::volume).equals(Optional.of(volume))
+                        && RoomForRecovery.refusalOfStart(outage, situation).isPresent())) {
             fail(draft);
         }
     }

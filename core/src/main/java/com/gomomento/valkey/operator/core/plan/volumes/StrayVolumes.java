@@ -17,8 +17,8 @@ final class StrayVolumes {
     private StrayVolumes() {}
 
     /** Returns a shard's candidates without the strays; all of them if no other can be started. */
-    static List<Candidate> without(List<Candidate> candidates, Situation situation) {
-        List<Candidate> own = candidates.stream()
+    static List<CandidateVolume> without(List<CandidateVolume> candidates, Situation situation) {
+        List<CandidateVolume> own = candidates.stream()
                 .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
@@ -47,7 +47,7 @@ final class StrayVolumes {
     }
 
     /** True if another volume of the shard has only slots that this one lacks. */
-    private static boolean differs(Candidate candidate, List<Candidate> mates) {
+    private static boolean differs(CandidateVolume candidate, List<CandidateVolume> mates) {
         return !candidate.slots().isEmpty()
                 && mates.stream()
                         .anyMatch(mate -> !mate.isSuperseded()
@@ -56,14 +56,14 @@ final class StrayVolumes {
     }
 
     /** True if a volume of another shard had the same primary as this one, or other shards have had all its slots since. */
-    private static boolean belongsToOthers(Candidate candidate, Situation situation) {
-        List<Candidate> others = situation.cluster().volumes().own().stream()
+    private static boolean belongsToOthers(CandidateVolume candidate, Situation situation) {
+        List<CandidateVolume> others = situation.cluster().volumes().own().stream()
                 .filter(volume -> !volume.shard().equals(candidate.volume().shard()))
-                .map(volume -> Candidate.of(volume, situation))
+                .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();
         SlotSet later = SlotSet.union(others.stream()
                 .filter(other -> other.epoch() > candidate.epoch())
-                .map(Candidate::slots)
+                .map(CandidateVolume::slots)
                 .toList());
         // If the other shard's volumes are all of replicas, a stray that has led has their newest data.
         return later.containsAll(candidate.slots())

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * <p>Action: write them. They say where its server stood, for the day on which the volume can't be read. With {@code whenDeleted: Retain},
  * the cluster owns a volume only until clients can have written to it.
  *
- * <p>Evidence: what its server says about itself, or else the {@link LastRoute}.
+ * <p>Evidence: what its server says about itself, or else the {@link PrimaryEndpointSlice}.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -76,7 +76,7 @@ public final class VolumeNotesRule implements Rule.Repair {
             describe(user.get(), volume, notes, situation, draft);
             return notes;
         }
-        LastRoute.correction(volume, situation)
+        PrimaryEndpointSlice.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
         if (user.isEmpty()
                 && VolumeNotes.standing(volume) != Standing.SKIPPED
@@ -107,9 +107,9 @@ public final class VolumeNotesRule implements Rule.Repair {
         notes.put(VolumeNotes.POSITION, VolumeNotes.text(position(member, leads)));
         NotedMoves.note(member, situation, draft).ifPresent(text -> notes.put(VolumeNotes.LEAVING, text));
         notes.put(StartSpec.FAILED, "");
-        notes.put(StartRoom.MADE, "");
+        notes.put(RoomForRecovery.MADE, "");
         notes.put(BLANK, "");
-        notes.put(VolumeNotes.OUTLIVED_SKIP, new Skips(situation).outlived(volume));
+        notes.put(VolumeNotes.OUTLIVED_SKIP, new SkippedVolumes(situation).outlived(volume));
         notes.put(
                 VolumeNotes.STANDING,
                 (mayTakeOver(member, situation, draft) ? Standing.HEIR : Standing.CURRENT).name());

@@ -161,7 +161,7 @@ public final class UrgentFailovers {
                             observation.kubernetes().records().get(pod.name()))
                     .flatMap(record -> record.status().nodeId())
                     .filter(followed::contains);
-            if (id.isPresent() && Suspect.wasSeenToEnd(pod)) {
+            if (id.isPresent() && pod.wasSeenToEnd()) {
                 elect(pod, Suspect.of(pod.name(), id.get(), observation), failovers);
             } else if (id.isPresent() && pod.terminating() && pod.ip().isPresent()) {
                 primaries.put(pod.name(), id.get());
@@ -176,7 +176,7 @@ public final class UrgentFailovers {
         primaries.values().retainAll(followed);
         Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
         hold(failovers, later, primaries, () -> observation);
-        given.putAll(new Backlogs(context, failovers).fill(ledger, observation));
+        given.putAll(new AcceptQueues(context, failovers).fill(ledger, observation));
     }
 
     /**

@@ -107,7 +107,7 @@ final class StandaloneCommands {
             if (replica.isEmpty()) {
                 return new ActionResult.AlreadyDone();
             }
-            ActionResult ended = new Abdication(primary, heir, clock)
+            ActionResult ended = new PrimaryShutdown(primary, heir, clock)
                     .run(lineage.primary().orElseThrow().answer(), replica.get().answer());
             return ended instanceof ActionResult.Applied ? promote(heir, target, action) : ended;
         }

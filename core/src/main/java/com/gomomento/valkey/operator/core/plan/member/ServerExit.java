@@ -1,0 +1,147 @@
+package com.gomomento.valkey.operator.core.plan.member;
+
+import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** How a pod ended, in Kubernetes' and the server's own words. */
+public final class ServerExit {
+
+    private static final int MAX_LENGTH = 300;
+    private static final String OUT_OF_MEMORY = "OOMKilled";
+    private static final String FATAL = "*** FATAL CONFIG FILE ERROR";
+
+    private static final Pattern VERSION = Pattern.compile("\\(Version\\s(\\d{1,3}\\.\\d{1,3}\\.\\d{1,3})\\)");
+
+    /** Last lines that only say that a server gives up. The cause is in the lines before them. */
+    private static final Pattern GIVES_UP =
+            Pattern.compile("Can't load module|Module Configuration detected|Terminating server after rdb");
+
+    /** The start of a warning, or of any line of a module: process, role and time. A place in the server's source may follow. */
+    private static final Pattern CAUSE =
+            Pattern.compile("^\\d+:\\w .{1,40}? (?:# (?:Internal error in RDB.*? -> )?|[-*.] (?=<))");
+
+    /** What a server logs for a command of its append-only file that fails: the error and the command. */
+    private static final Pattern FAILED_COMMAND =
+            Pattern.compile("error to its AOF-loading-client: ('.*' after processing the command '[^']*')");
+
+    private static final String LOAD_FAILED = "a command of the append-only file fails: ";
+
+    /** Servers advise a repair of every file that they can't read. The operator starts them only on files that it has found sound. */
+    private static final Pattern REPAIR_ADVICE =
+            Pattern.compile("(: make a backup of your AOF file|\\. You can: 1\\) Make a backup).*");
+
+    private static final int MOST_CAUSES = 3;
+
+    private ServerExit() {}
+
+    /** Returns for example {@code Error, exit code 1: Bad directive}; empty if nothing is known. */
+    public static String of(PodView pod) {
+        if (outOfMemory(pod)) {
+            // The server had no time for a last word, so its last line is about something else.
+            return OUT_OF_MEMORY + ": out of memory";
+        }
+        // The container runtime reports this end for containers that it finds dead when it starts.
+        return pod.exit()
+                .map(exit -> exit.reason().equals("Unknown") && exit.exitCode().equals(Optional.of(255))
+                        ? "its Kubernetes node has restarted"
+                        : sentence(exit))
+                .orElse("");
+    }
+
+    /** True if a server says that it ended because of its directives. */
+    public static boolean blameInput(String words) {
+        return words.contains(FATAL)
+                || words.contains("Can't load module")
+                || words.contains("Module Configuration detected")
+                || words.contains("no matching module")
+                || words.contains("Failed to configure LOCALE");
+    }
+
+    /**
+     * Returns the words with what is behind an exit code 0, or the cause alone if they show that the image has another release
+     * than it is said to have.
+     */
+    public static String explained(String words, ServerVersion said) {
+        // A server checks a file that it can't load, and ends with the result of that check, which skips the data
+        // of modules. Kubernetes keeps no last lines of a container that ended with 0.
+        if (words.endsWith(", exit code 0")) {
+            return words
+                    + ", as a server ends when it is shut down, or when a full sync has data of a module that it lacks";
+        }
+        return VERSION.matcher(words)
+                .results()
+                .findFirst()
+                .flatMap(found -> wrongVersion(ServerVersion.parse(found.group(1)), said))
+                .orElse(words);
+    }
+
+    /** Says so if two versions are of different releases. */
+    public static Optional<String> wrongVersion(ServerVersion runs, ServerVersion said) {
+        return runs.release().equals(said.release())
+                ? Optional.empty()
+                : Optional.of("the image has " + runs + ", its ValkeyImage says " + said + "; correct its version");
+    }
+
+    /** True if the words of {@link #of} say that a server ended at a command of its append-only file. */
+    public static boolean blameACommand(String words) {
+        return words.contains(LOAD_FAILED);
+    }
+
+    /** True if the kernel killed the server because its container was out of memory. */
+    public static boolean outOfMemory(PodView pod) {
+        // Only the end of the server's own container has an exit code.
+        return pod.finished()
+                && pod.exit()
+                        .filter(exit -> exit.reason().equals(OUT_OF_MEMORY)
+                                && exit.exitCode().isPresent())
+                        .isPresent();
+    }
+
+    private static String sentence(PodView.Exit exit) {
+        String code = exit.exitCode().map(number -> ", exit code " + number).orElse("");
+        String lastLine = exit.message().isBlank() ? "" : ": " + lastLine(exit.message());
+        return exit.reason() + code + lastLine;
+    }
+
+    /**
+     * Returns the last line that is not blank. For a fatal configuration error it returns all lines of the error: they name the
+     * line's number, its text and the mistake. For a module that fails, the warnings before that line come first. Each part is cut at 300 characters.
+     */
+    public static String lastLine(String log) {
+        List<String> lines =
+                log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        if (lines.isEmpty()) {
+            return "it left no message";
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).startsWith(FATAL)) {
+                return cut(String.join(" ", lines.subList(i, lines.size())));
+            }
+        }
+        Matcher failed = FAILED_COMMAND.matcher(log);
+        if (failed.find() && log.contains("panicked sending an error to its AOF-loading-client")) {
+            return LOAD_FAILED + cut(failed.group(1));
+        }
+        return GIVES_UP.matcher(lines.getLast()).find()
+                ? withCause(lines)
+                : cut(REPAIR_ADVICE.matcher(lines.getLast()).replaceFirst("; a newer Valkey may have written it"));
+    }
+
+    private static String withCause(List<String> lines) {
+        String last = CAUSE.matcher(lines.getLast()).replaceFirst("");
+        List<String> causes = lines.subList(0, lines.size() - 1).reversed().stream()
+                .takeWhile(line -> CAUSE.matcher(line).find())
+                .limit(MOST_CAUSES)
+                .map(line -> CAUSE.matcher(line).replaceFirst(""))
+                .toList();
+        return causes.isEmpty() ? cut(last) : cut(String.join("; ", causes.reversed())) + "; " + cut(last);
+    }
+
+    private static String cut(String text) {
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
+    }
+}

@@ -1,0 +1,107 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import com.gomomento.valkey.operator.core.volume.VolumeReader;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A volume from which a shard could start.
+ *
+ * @param reading what its files say, if they were read after its last server had ended
+ * @param position where that server stood: by its own files if they say so, and otherwise as the operator last saw it
+ */
+record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Position> position) {
+
+    /** Orders volumes that were read, the best last. An outdated volume has an epoch that is newer than its data, so the state comes first. */
+    static final Comparator<CandidateVolume> BY_DATA = Comparator.comparing(
+                    (CandidateVolume candidate) -> candidate.state().orElseThrow())
+            .thenComparing(candidate -> !candidate.isSuperseded())
+            .thenComparingLong(CandidateVolume::epoch)
+            .thenComparing(CandidateVolume::led)
+            .thenComparing(candidate -> candidate.reading().orElseThrow().writtenAt())
+            .thenComparing(candidate -> candidate.volume().name());
+
+    static CandidateVolume of(Volume volume, Situation situation) {
+        Optional<Reading> reading = VolumeReaders.current(volume, situation)
+                .flatMap(VolumeReader::result)
+                .flatMap(Reading::parse);
+        Optional<Position> position = reading.flatMap(Reading::nodes)
+                .map(Reading.Nodes::position)
+                .or(() -> PrimaryEndpointSlice.correction(volume, situation))
+                .or(() -> VolumeNotes.position(volume));
+        return new CandidateVolume(volume, reading, position);
+    }
+
+    /** Returns how much data it has; empty if it was not read. The first primary of a shard to which nobody has written has all of it. */
+    Optional<Reading.State> state() {
+        return reading.map(Reading::state)
+                .map(state -> state == Reading.State.BLANK
+                                && VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                                && !isRestoredEmpty()
+                        ? Reading.State.COMPLETE
+                        : state);
+    }
+
+    /** True if it has no append-only file at all. A backup tool has then restored the claim without its data. */
+    private boolean isRestoredEmpty() {
+        return VolumeNotes.has(volume, VolumeNotes.LEFT_BY)
+                && reading.filter(files -> files.writtenAt().equals(Instant.EPOCH))
+                        .isPresent();
+    }
+
+    /** True if it was read, and never had data. */
+    boolean isBlank() {
+        return state().equals(Optional.of(Reading.State.BLANK));
+    }
+
+    /** True if a server can start on it, and gets data. */
+    boolean isUsable() {
+        return state().filter(state -> state == Reading.State.COMPLETE || state == Reading.State.OUTDATED)
+                .isPresent();
+    }
+
+    /** True if it may have data, but no server can start on it now. */
+    boolean isOutOfReach() {
+        return state().map(Reading.State.DAMAGED::equals).orElse(true);
+    }
+
+    /** True if it has all that the shard's last primary had synced, unless another volume's server was promoted later. */
+    boolean isOfPrimary() {
+        return state().equals(Optional.of(Reading.State.COMPLETE)) && led() && !isSuperseded();
+    }
+
+    boolean isSuperseded() {
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.SUPERSEDED;
+    }
+
+    /** True if its server was a primary. */
+    boolean led() {
+        return position.filter(known -> known.role() == Role.PRIMARY).isPresent();
+    }
+
+    long epoch() {
+        return position.map(Position::epoch).orElse(0L);
+    }
+
+    SlotSet slots() {
+        return position.map(Position::slots).orElse(SlotSet.EMPTY);
+    }
+
+    Optional<Reading.Nodes> nodes() {
+        return reading.flatMap(Reading::nodes);
+    }
+
+    List<OpenSlot> openSlots() {
+        return nodes().map(Reading.Nodes::openSlots).orElse(List.of());
+    }
+}

@@ -1,0 +1,110 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds what keeps a shard without a live copy from being decided, and tells users. */
+record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, Draft draft) {
+
+    static final String READING = "reading the volumes to find the newest data";
+
+    /** True if the shard can't be decided yet. */
+    boolean any(PossiblePromotions promotions) {
+        // Without a volume to start from, the shard is left to the rules for lost shards.
+        boolean anyVolume =
+                outage.best().isPresent() || outage.candidates().stream().anyMatch(CandidateVolume::isOutOfReach);
+        return anyVolume
+                && (forPodsToGo() || forAnAnswer() || forAVolume(promotions) || forRoom() || forAnotherValkey());
+    }
+
+    private boolean forPodsToGo() {
+        List<Member> inTheWay =
+                outage.members().stream().filter(this::isInTheWay).toList();
+        inTheWay.forEach(
+                member -> draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), 0)));
+        return because(
+                inTheWay.stream().findFirst().map(member -> down() + "; removing pod " + member.name() + " first"));
+    }
+
+    /** A replica that has never got the data keeps the dead primary's place taken. A pod on a skipped volume is given up with it. */
+    private boolean isInTheWay(Member member) {
+        return member.live()
+                ? member.follows()
+                        .filter(id ->
+                                situation.standing(id).isEmpty() && (!member.holdsCopy() || startsFromVolumeOf(id)))
+                        .isPresent()
+                : !member.ended()
+                        && member.pod().isPresent()
+                        && situation
+                                .cluster()
+                                .volumes()
+                                .of(member)
+                                .filter(skips::has)
+                                .isPresent();
+    }
+
+    /** True if that primary's volume has been read, and has all its data. A replica with older data is then no longer needed. */
+    private boolean startsFromVolumeOf(NodeId primary) {
+        return outage.best()
+                .filter(best -> best.state().equals(Optional.of(Reading.State.COMPLETE)))
+                .flatMap(CandidateVolume::position)
+                .filter(position -> position.id().equals(primary))
+                .isPresent();
+    }
+
+    private boolean forAnAnswer() {
+        return because(outage.unheard(situation)
+                .findFirst()
+                .map(member -> "shard " + outage.shard().index() + " has no primary; waiting to hear from "
+                        + member.name() + ", which may hold its data"));
+    }
+
+    private boolean forAVolume(PossiblePromotions promotions) {
+        List<CandidateVolume> awaited = promotions.awaited(outage, skips);
+        return !awaited.isEmpty()
+                && because(awaited.stream()
+                        .flatMap(candidate -> whyAwaited(candidate).stream())
+                        .findFirst()
+                        .or(() -> Optional.of(READING)));
+    }
+
+    private Optional<String> whyAwaited(CandidateVolume candidate) {
+        Volume volume = candidate.volume();
+        return VolumeReaders.trouble(candidate, situation)
+                .map(why -> down() + " and waits for volume " + volume.name() + ", which may have its newest data ("
+                        + why + "); "
+                        + skips.offer(volume, outage, situation.cluster().volumes()));
+    }
+
+    private boolean forRoom() {
+        return because(outage.best()
+                .filter(best -> VolumeReaders.isFull(best.reading().orElseThrow()))
+                .map(best -> down() + ", and no server can start on volume "
+                        + best.volume().name() + " because it is full; raise spec.storage.size"));
+    }
+
+    private boolean forAnotherValkey() {
+        Optional<String> refusal = outage.best()
+                .flatMap(best -> new LoadCheck(best.volume(), situation, draft)
+                        .refusal(best.reading().orElseThrow()));
+        refusal.ifPresent(sentence -> draft.because(Reason.Kind.INPUT, sentence));
+        return refusal.isPresent();
+    }
+
+    private String down() {
+        return "shard " + outage.shard().index() + " has no live copy";
+    }
+
+    private boolean because(Optional<String> sentence) {
+        sentence.ifPresent(words -> draft.because(Reason.Kind.UNSERVED, words));
+        return sentence.isPresent();
+    }
+}

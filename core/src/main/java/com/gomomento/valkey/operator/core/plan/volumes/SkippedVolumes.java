@@ -1,0 +1,88 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The annotation by which users let a shard go on without some volumes. It stays in Git long after the outage, so it names them, and
+ * does not count for a volume on which a server has run since.
+ */
+final class SkippedVolumes {
+
+    private static final String ANNOTATION = Markers.PREFIX + "skip-volumes";
+
+    private final ClusterKey cluster;
+    private final String value;
+    private final SortedSet<String> names;
+
+    SkippedVolumes(Situation situation) {
+        cluster = situation.metadata().key();
+        value = situation.metadata().annotation(ANNOTATION).orElse("");
+        names = names(value);
+    }
+
+    /** Returns the volumes that the value of an annotation lists. */
+    static SortedSet<String> names(String value) {
+        SortedSet<String> names = new TreeSet<>();
+        for (String name : value.split("[\\s,]+", -1)) {
+            // kubectl get -o name puts the kind first.
+            names.add(name.substring(name.indexOf('/') + 1));
+        }
+        return names;
+    }
+
+    boolean has(Volume volume) {
+        return isNamed(volume) || VolumeNotes.standing(volume) == VolumeNotes.Standing.SKIPPED;
+    }
+
+    private boolean isNamed(Volume volume) {
+        return names.contains(volume.name())
+                && !VolumeNotes.text(volume, VolumeNotes.OUTLIVED_SKIP)
+                        .equals(Fingerprint.of(value).hex());
+    }
+
+    /** Returns {@link VolumeNotes#OUTLIVED_SKIP} for a volume whose server is a live member. */
+    String outlived(Volume volume) {
+        return names.contains(volume.name()) ? Fingerprint.of(value).hex() : "";
+    }
+
+    /** Returns what the user gets by skipping a volume, and the command for it. That repeats the names which are skipped already. */
+    String offer(Volume volume, Outage outage, Volumes volumes) {
+        List<CandidateVolume> rest = outage.candidates().stream()
+                .filter(other -> !other.volume().equals(volume) && !has(other.volume()))
+                .toList();
+        String price = outage.members().stream()
+                .filter(member -> member.live() && member.holdsCopy())
+                .findFirst()
+                .map(replica -> "with the older data of pod " + replica.name())
+                .or(() -> rest.stream()
+                        .filter(CandidateVolume::isUsable)
+                        .max(CandidateVolume.BY_DATA)
+                        .map(next -> "from volume " + next.volume().name() + " and lose the writes after "
+                                + next.reading().orElseThrow().writtenAt()))
+                .orElse(
+                        rest.stream().anyMatch(CandidateVolume::isOutOfReach)
+                                ? "from an older volume, if one can be read"
+                                : "WITHOUT the shard's data, which no other volume has");
+        String next = volumes.own().stream()
+                .filter(other -> other.equals(volume) || isNamed(other))
+                .map(Volume::name)
+                .collect(Collectors.joining(","));
+        // Only a changed value counts as a new wish.
+        return offer(price, cluster, ANNOTATION, next + (next.equals(value) ? "," : ""));
+    }
+
+    /** Returns what it costs to go on, and the command that sets an annotation of the ValkeyCluster for that. */
+    static String offer(String price, ClusterKey cluster, String annotation, String value) {
+        return "to go on " + price + ": kubectl annotate --overwrite -n " + cluster.namespace() + " valkeycluster/"
+                + cluster.name() + " " + annotation + "=" + value;
+    }
+}

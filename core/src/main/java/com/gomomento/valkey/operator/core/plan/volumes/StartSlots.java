@@ -1,0 +1,223 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.Term;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Start;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Works out with which slots each shard starts. After a power cut during a resharding, two volumes may claim a slot, or have some of its
+ * keys each.
+ *
+ * <ol>
+ *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica.
+ *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move. So are those of {@link NotedMoves}.
+ * </ol>
+ */
+final class StartSlots {
+
+    /**
+     * A shard's say on slots.
+     *
+     * @param lastPrimary true if the position is from the files of the shard's last primary
+     */
+    private record Owner(ShardId shard, Position position, boolean runs, boolean lastPrimary, List<OpenSlot> open) {
+
+        boolean outranks(CandidateVolume candidate) {
+            // A replica may know its primary's new epoch, and not yet that slots have left it. A primary's files know
+            // better, but its notes may be older than the last move.
+            boolean knowsBetter = candidate.led() && candidate.nodes().isPresent();
+            return runs
+                    || (lastPrimary && !candidate.led())
+                    || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
+        }
+    }
+
+    private final boolean standalone;
+    private final Optional<Fill> fill;
+    private final List<Owner> owners = new ArrayList<>();
+    private final Map<NodeId, ShardId> shards = new HashMap<>();
+    private final Map<ShardId, NodeId> leads = new HashMap<>();
+    private final Map<ShardId, List<OpenSlot>> noted = new HashMap<>();
+    private final long epochBase;
+
+    StartSlots(Situation situation, List<Outage> outages) {
+        standalone = situation.spec().isStandalone();
+        fill = Filling.of(situation);
+        situation.members().values().forEach(member -> member.nodeId().ifPresent(id -> shards.put(id, member.shard())));
+        situation.shards().values().forEach(shard -> addRunning(shard, situation));
+        long highest = Math.max(
+                situation.cluster().highestEpoch(),
+                PrimaryEndpointSlice.term(situation).map(Term::number).orElse(0L));
+        for (Outage outage : outages) {
+            Optional<Start> begun = outage.starting().flatMap(Member::start);
+            noted.put(outage.shard(), NotedMoves.leaving(outage, outages));
+            outage.lastPosition()
+                    .ifPresent(position -> owners.add(new Owner(
+                            outage.shard(),
+                            position,
+                            begun.isPresent(),
+                            outage.nodesOfPrimary().map(Reading.Nodes::position).equals(Optional.of(position)),
+                            begun.map(Start::openSlots)
+                                    .or(() -> outage.best().map(CandidateVolume::openSlots))
+                                    .orElse(List.of()))));
+            begun.map(Start::position)
+                    .or(() -> outage.best().flatMap(CandidateVolume::position))
+                    .ifPresent(lead -> leads.put(outage.shard(), lead.id()));
+            highest = Math.max(highest, begun.map(Start::currentEpoch).orElse(0L));
+            for (CandidateVolume candidate : outage.candidates()) {
+                candidate.position().ifPresent(position -> shards.put(position.id(), outage.shard()));
+                highest = Math.max(
+                        highest,
+                        candidate.nodes().map(Reading.Nodes::currentEpoch).orElse(candidate.epoch()));
+            }
+        }
+        leads.forEach((shard, id) -> shards.put(id, shard));
+        epochBase = highest;
+    }
+
+    /** Adds what the live members of a shard say: its primaries about themselves, or else its replicas about their primary. */
+    private void addRunning(Shard shard, Situation situation) {
+        List<Member> primaries = shard.live().stream()
+                .filter(member -> member.follows().isEmpty())
+                .toList();
+        List<Member> heirs = shard.owner().isPresent() ? List.of() : Succession.followers(shard, situation);
+        Stream.concat(primaries.stream(), heirs.stream())
+                .forEach(member -> owners.add(new Owner(
+                        shard.id(),
+                        VolumeNotesRule.position(member, true),
+                        member.follows().isEmpty() || !standalone,
+                        false,
+                        member.self().orElseThrow().openSlots())));
+        shard.members().stream()
+                .filter(situation.missing()::reachedByPeers)
+                .flatMap(member -> member.nodeId().stream())
+                .forEach(id -> owners.add(new Owner(
+                        shard.id(),
+                        new Position(id, Role.PRIMARY, 0, situation.believedSlots(id)),
+                        true,
+                        false,
+                        List.of())));
+        shard.lead().ifPresent(lead -> leads.put(shard.id(), lead.liveId()));
+    }
+
+    /** Returns the config epoch with which a shard starts. It is the same for every operator that knows the same. */
+    long epoch(ShardId shard) {
+        return epochBase + 1 + shard.index();
+    }
+
+    /** Returns how a shard starts from this volume; empty if all that the volume has is another shard's by now. */
+    Optional<Start> of(CandidateVolume best, long currentEpoch) {
+        ShardId shard = best.volume().shard();
+        List<Owner> others =
+                owners.stream().filter(owner -> !owner.shard().equals(shard)).toList();
+        SlotSet claimed = SlotSet.union(
+                others.stream().map(owner -> owner.position().slots()).toList());
+        SlotSet lostToOthers = SlotSet.union(others.stream()
+                .filter(owner -> owner.outranks(best))
+                .map(owner -> owner.position().slots())
+                .toList());
+        Collection<OpenSlot> marks = marks(best, others);
+        // The giver has let go of these, and the taker had not written down that they are its own.
+        SlotSet arrived = SlotSet.union(marks.stream()
+                        .filter(open -> !open.outgoing())
+                        .map(open -> SlotSet.of(open.slot()))
+                        .toList())
+                .minus(claimed);
+        SlotSet slots =
+                standalone ? SlotSet.ALL : slotsOf(best).minus(lostToOthers).plus(arrived);
+        List<OpenSlot> open = marks.stream()
+                .filter(mark -> mark.outgoing() == slots.contains(mark.slot()))
+                .toList();
+        // Without nodes.conf, the server itself finds the slots in which it has keys.
+        if (slots.isEmpty() && open.isEmpty() && best.nodes().isPresent()) {
+            return Optional.empty();
+        }
+        Reading reading = best.reading().orElseThrow();
+        // The other end of a move knows the server by its id. Any other server gets a new one, because peers may have
+        // forgotten the old.
+        NodeId id = best.position()
+                .filter(_ -> !open.isEmpty())
+                .map(Position::id)
+                .orElseGet(() -> new NodeId(
+                        Fingerprint.sha256Hex((best.volume().uid() + reading.stamp()).getBytes(StandardCharsets.UTF_8))
+                                .substring(0, 40)));
+        return Optional.of(new Start(
+                best.volume().name(),
+                reading.stamp(),
+                reading.writtenAt(),
+                reading.tornBytes(),
+                new Position(id, Role.PRIMARY, epoch(shard), slots),
+                currentEpoch,
+                open,
+                claimed.minus(slots),
+                fill.filter(work -> work.closes(shard)).isPresent()));
+    }
+
+    /** A new replica may have its primary's data before it has heard of that primary's slots. Then other volumes of the shard tell. */
+    private SlotSet slotsOf(CandidateVolume best) {
+        if (best.led() || !best.slots().isEmpty()) {
+            return best.slots();
+        }
+        return SlotSet.union(owners.stream()
+                .filter(owner -> owner.shard().equals(best.volume().shard()))
+                .map(owner -> owner.position().slots())
+                .toList());
+    }
+
+    /** Returns the slots that are open on a volume or towards it, each with the server that leads the other end from now on. */
+    private Collection<OpenSlot> marks(CandidateVolume best, List<Owner> others) {
+        ShardId shard = best.volume().shard();
+        SortedMap<Integer, OpenSlot> marks = new TreeMap<>();
+        for (Owner other : others) {
+            withNoted(other.shard(), other.open()).stream()
+                    .filter(open -> shard.equals(shards.get(open.peer())))
+                    .forEach(open -> marks.put(
+                            open.slot(),
+                            new OpenSlot(
+                                    open.slot(),
+                                    !open.outgoing(),
+                                    leads.getOrDefault(
+                                            other.shard(), other.position().id()))));
+        }
+        for (OpenSlot open : withNoted(shard, best.openSlots())) {
+            Optional<ShardId> other = Optional.ofNullable(shards.get(open.peer()));
+            if (!other.equals(Optional.of(shard))) {
+                marks.put(
+                        open.slot(),
+                        new OpenSlot(
+                                open.slot(),
+                                open.outgoing(),
+                                other.map(leads::get).orElse(open.peer())));
+            }
+        }
+        return marks.values();
+    }
+
+    private List<OpenSlot> withNoted(ShardId shard, List<OpenSlot> open) {
+        return Stream.concat(noted.getOrDefault(shard, List.of()).stream(), open.stream())
+                .toList();
+    }
+}

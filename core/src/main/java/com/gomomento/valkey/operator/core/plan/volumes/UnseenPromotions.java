@@ -1,0 +1,102 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the volume of a replica that was promoted unseen. By its notes it would rank below the old primary's volume. There are two cases:
+ *
+ * <ol>
+ *   <li>A power cut has left its {@code nodes.conf} unreadable. It may empty every such file, so an unreadable one alone proves nothing.
+ *   <li>The replica was elected and has ended behind a cut. The operator has seen only the old primary, and has raised its epoch or noted
+ *       the volume as superseded.
+ * </ol>
+ */
+final class UnseenPromotions {
+
+    private UnseenPromotions() {}
+
+    /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
+    static CandidateVolume orElse(
+            CandidateVolume best, List<CandidateVolume> candidates, SkippedVolumes skips, Situation situation) {
+        // The EndpointSlice knows better, unless it has gone with an earlier cluster.
+        if (situation.spec().isStandalone()
+                && PrimaryEndpointSlice.term(situation).isPresent()) {
+            return best;
+        }
+        return candidates.stream()
+                .filter(other ->
+                        other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skips.has(other.volume()))
+                .filter(other -> hasOutvoted(other, best) || seemsPromoted(other, best, situation))
+                .max(Comparator.comparing(UnseenPromotions::writtenAt))
+                .orElse(best);
+    }
+
+    private static boolean seemsPromoted(CandidateVolume other, CandidateVolume best, Situation situation) {
+        return other.nodes().isEmpty()
+                && !other.isSuperseded()
+                && writtenAt(other).isAfter(writtenAt(best))
+                && (mayBeHeir(other.volume()) || wasDemotedUnseen(best) || electionHasNoKnownWinner(situation));
+    }
+
+    /** A takeover does not wait for its note. If the operator has never been able to annotate a claim, a missing note says nothing. */
+    private static boolean mayBeHeir(Volume volume) {
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.HEIR
+                || VolumeNotes.position(volume).isEmpty();
+    }
+
+    /** True if the operator has known a replica's volume only as that of a primary. */
+    private static boolean wasDemotedUnseen(CandidateVolume candidate) {
+        return !candidate.led()
+                && VolumeNotes.position(candidate.volume())
+                        .filter(noted -> noted.role() == Role.PRIMARY)
+                        .isPresent();
+    }
+
+    /** A superseded volume with a lower epoch is of a side that was given up. The old primary may have served again since. */
+    private static boolean hasOutvoted(CandidateVolume other, CandidateVolume best) {
+        if (!other.led() || !best.isOfPrimary() || !other.slots().equals(best.slots())) {
+            return false;
+        }
+        return other.isSuperseded()
+                ? other.epoch() > best.epoch() && !writtenAt(best).isAfter(writtenAt(other))
+                : wasPromotedUnseen(other) && writtenAt(other).isAfter(writtenAt(best));
+    }
+
+    /** True if the operator has known a primary's volume only as that of a replica. */
+    static boolean wasPromotedUnseen(CandidateVolume candidate) {
+        return candidate.isOfPrimary()
+                && (VolumeNotes.standing(candidate.volume()) == VolumeNotes.Standing.HEIR
+                        || VolumeNotes.position(candidate.volume())
+                                .filter(noted -> noted.role() == Role.REPLICA)
+                                .isPresent());
+    }
+
+    private static Instant writtenAt(CandidateVolume candidate) {
+        return candidate.reading().orElseThrow().writtenAt();
+    }
+
+    private static boolean electionHasNoKnownWinner(Situation situation) {
+        long heardOf = 0;
+        long won = 0;
+        for (Volume volume : situation.cluster().volumes().own()) {
+            CandidateVolume candidate = CandidateVolume.of(volume, situation);
+            heardOf = Math.max(
+                    heardOf, candidate.nodes().map(Reading.Nodes::currentEpoch).orElse(0L));
+            won = Math.max(won, candidate.epoch());
+        }
+        for (Member member : situation.live()) {
+            heardOf = Math.max(heardOf, member.answer().orElseThrow().currentEpoch());
+            won = Math.max(won, member.self().orElseThrow().epoch().value());
+        }
+        return heardOf > won;
+    }
+}

@@ -1,0 +1,40 @@
+package com.gomomento.valkey.operator.kubernetes.cache;
+
+import com.gomomento.valkey.operator.core.objects.ClusterNote;
+import com.gomomento.valkey.operator.core.objects.Marks;
+import com.gomomento.valkey.operator.core.objects.Metadata;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
+import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the mirror keeps of an object, whatever its kind is.
+ *
+ * @param note the note on a ConfigMap
+ * @param createdAt of a ValkeyCluster
+ */
+public record CommonFields(
+        Marks marks, Optional<ClusterNote> note, Optional<Leftovers.Seen> leftover, Optional<Instant> createdAt) {
+
+    private static final CommonFields NONE =
+            new CommonFields(Marks.NONE, Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Returns it; empty for most objects, which then take no memory for it. */
+    static Optional<CommonFields> of(ResourceKind kind, KubeObject object) {
+        KubeObject metadata = object.metadata();
+        if (kind == ResourceKind.CLUSTER) {
+            return Optional.of(new CommonFields(
+                    Marks.NONE, Optional.empty(), Optional.empty(), Optional.of(Leftovers.createdAt(metadata))));
+        }
+        return NewObjectMetadata.kind(kind)
+                .map(known -> new CommonFields(
+                        Marks.of(known, new Metadata(metadata.texts("labels"), metadata.texts("annotations"))),
+                        Leftovers.note(object),
+                        Leftovers.read(known, object, key -> Observer.reads(kind, key)),
+                        Optional.empty()))
+                .filter(common -> !common.equals(NONE));
+    }
+}

@@ -1,0 +1,84 @@
+package com.gomomento.valkey.operator.kubernetes.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.Fabric8KubernetesPort;
+import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
+import com.gomomento.valkey.operator.kubernetes.Fixtures;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** All clusters share the limit of parallel calls, and no cluster may use all of them. */
+class ConcurrentCallsTest {
+
+    @Test
+    void aNamespaceWithSlowAnswersLeavesCallsToOthers() throws Exception {
+        Semaphore arrived = new Semaphore(0);
+        try (FakeApiServer server = new FakeApiServer(exchange -> {
+                    if (exchange.getRequestURI().getPath().contains("/slow/")) {
+                        arrived.release();
+                        Thread.sleep(Duration.ofMinutes(5));
+                    }
+                    FakeApiServer.json(exchange, 200, "{}");
+                });
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
+            List<Thread> slow = IntStream.range(0, 100)
+                    .mapToObj(_ -> Thread.startVirtualThread(() -> api.get(ResourceKind.POD.path("slow"))))
+                    .toList();
+            arrived.acquire(ApiServer.CALLS_PER_NAMESPACE);
+
+            assertThat(api.get(ResourceKind.POD.path("shop"))).isInstanceOf(Answer.Reply.class);
+            assertThat(arrived.availablePermits()).isZero();
+            slow.forEach(Thread::interrupt);
+        }
+    }
+
+    @Test
+    void aListThatBreaksOffLateIsReadInPages() throws Exception {
+        try (FakeApiServer server = new FakeApiServer(exchange -> {
+                    String query = String.valueOf(exchange.getRequestURI().getQuery());
+                    if (!query.contains("limit=")) {
+                        Thread.sleep(Duration.ofMinutes(5));
+                    }
+                    String more = query.contains("continue=next") ? "" : "next";
+                    FakeApiServer.json(exchange, 200, """
+                            {"metadata": {"resourceVersion": "7", "continue": "%s"}, "items": [{"page": "%s"}]}""".formatted(more, more));
+                });
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
+            Lists lists = new Lists(api, DecodeLimits.USUAL, Duration.ofSeconds(2));
+            List<KubeObject> items = new ArrayList<>();
+
+            assertThatThrownBy(() -> lists.read("/pods", items::add)).isInstanceOf(WatchFailure.class);
+            assertThat(lists.read("/pods", items::add)).isEqualTo("7");
+            assertThat(items)
+                    .extracting(item -> item.text("page").orElse("last"))
+                    .containsExactly("next", "last");
+        }
+    }
+
+    @Test
+    void oneClustersStepTakesNoMoreThanAQuarterOfAllCalls() throws Exception {
+        FakeApiServer.Crowd crowd = new FakeApiServer.Crowd();
+        List<KubernetesAction> actions = IntStream.range(0, 60)
+                .<KubernetesAction>mapToObj(
+                        i -> new KubernetesAction.DeletePod(new NodeName("orders-" + i), "uid-" + i, "5", 0))
+                .toList();
+        try (FakeApiServer server = new FakeApiServer(crowd);
+                Fabric8KubernetesPort port =
+                        Fabric8KubernetesPort.connect(server.config(), _ -> {}, InstantSource.system())) {
+            assertThat(port.execute(Fixtures.declaration(), actions))
+                    .hasSize(60)
+                    .containsOnly(new ActionResult.Applied());
+        }
+        assertThat(crowd.most()).isBetween(2, 8);
+    }
+}

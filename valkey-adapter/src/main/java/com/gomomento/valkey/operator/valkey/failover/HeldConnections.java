@@ -1,0 +1,228 @@
+package com.gomomento.valkey.operator.valkey.failover;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.wire.Identity;
+import com.gomomento.valkey.operator.valkey.wire.RespSocket;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Idle connections to primaries, each on a virtual thread that waits for its end. A process that ends closes them at once, whatever
+ * ended it.
+ *
+ * <p>Only an orderly end is reported, because that is how the kernel closes an idle connection. A reset comes from the network.
+ *
+ * <p>These are bare sockets, because GLIDE connects anew without a word.
+ */
+public final class HeldConnections implements AutoCloseable {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration LAST_PAUSE = Duration.ofSeconds(5);
+
+    /** A connection that lasted this long was a good one, so the next one is opened without a pause. */
+    private static final Duration GOOD = Duration.ofSeconds(1);
+
+    private static final Duration CONNECT = Duration.ofSeconds(1);
+
+    /** A server answers a login or a PING with less. A line that brings more is dropped. */
+    private static final int LONGEST_ANSWER = 1024;
+
+    private static final int USUAL_ANSWER = 16;
+
+    /** The caller waits this long at most for new lines. Otherwise a restart would open thousands at once, and all would be late. */
+    private static final Duration OPENING = Duration.ofMillis(100);
+
+    /** Servers with the directive {@code timeout}, and some firewalls, end a connection that says nothing. */
+    private static final Duration PING = Duration.ofSeconds(20);
+
+    private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
+    private final BiConsumer<ClusterKey, Runnable> onHangUp;
+    private final LongFunction<Duration> untilLogin;
+    private boolean closed;
+
+    public HeldConnections(BiConsumer<ClusterKey, Runnable> onHangUp) {
+        this(onHangUp, new LoginPace(System.nanoTime(), PING)::delay);
+    }
+
+    HeldConnections(BiConsumer<ClusterKey, Runnable> onHangUp, LongFunction<Duration> untilLogin) {
+        this.untilLogin = untilLogin;
+        this.onHangUp = onHangUp;
+    }
+
+    /** A server that is held. */
+    private record Address(NodeName name, String ip, int port) {}
+
+    /** See {@link com.gomomento.valkey.operator.core.port.FailoverPort#hold}. */
+    void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
+        long end = System.nanoTime() + OPENING.toNanos();
+        try {
+            for (Line line : change(cluster, servers, hungUp)) {
+                var _ = line.tried.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the cluster's lines after the change. */
+    private synchronized List<Line> change(
+            ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
+        if (closed) {
+            return List.of();
+        }
+
+        Map<Address, Line> lines = clusters.computeIfAbsent(cluster, _ -> new HashMap<>());
+        Map<Address, Target> wanted = servers.stream()
+                .collect(Collectors.toMap(
+                        server -> new Address(server.name(), server.ip(), server.port()), Function.identity()));
+        lines.entrySet().removeIf(entry -> {
+            boolean surplus = !wanted.containsKey(entry.getKey())
+                    || !entry.getValue().thread.isAlive();
+            if (surplus) {
+                entry.getValue().release();
+            }
+            return surplus;
+        });
+        wanted.forEach((address, target) -> {
+            Runnable report = () -> onHangUp.accept(cluster, () -> report(hungUp.apply(target.name())));
+            lines.computeIfAbsent(address, _ -> new Line(target, report)).update(target, report);
+        });
+        if (lines.isEmpty()) {
+            clusters.remove(cluster);
+        }
+        return List.copyOf(lines.values());
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        clusters.values()
+                .forEach(lines -> lines.values().forEach(line -> {
+                    line.release();
+                    line.thread.interrupt();
+                }));
+        clusters.clear();
+    }
+
+    private static void report(HangUp hangUp) {
+        try {
+            for (Optional<Duration> again = hangUp.step(); again.isPresent(); again = hangUp.step()) {
+                Thread.sleep(again.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Line {
+        private volatile Target target;
+        private final CountDownLatch tried = new CountDownLatch(1);
+        private final Thread thread;
+
+        private volatile RespSocket socket;
+        private volatile Runnable report;
+        private volatile boolean released;
+
+        Line(Target target, Runnable report) {
+            this.target = target;
+            this.report = report;
+            this.socket = new RespSocket(target);
+            this.thread = Thread.ofVirtual().name("lifeline " + target.name()).start(this::run);
+        }
+
+        void update(Target newTarget, Runnable newReport) {
+            target = newTarget;
+            report = newReport;
+        }
+
+        /** Closes the connection. What is being done about an earlier end goes on. */
+        void release() {
+            released = true;
+            socket.close();
+        }
+
+        private void run() {
+            Duration pause = Duration.ZERO;
+            try {
+                while (!released) {
+                    Thread.sleep(pause);
+                    long begin = System.nanoTime();
+                    boolean ended = hold();
+                    boolean good = System.nanoTime() - begin > GOOD.toNanos();
+                    if (ended && !released) {
+                        report.run();
+                    }
+                    pause = good ? Duration.ZERO : next(pause);
+                }
+            } catch (InterruptedException e) {
+                // close() interrupts this thread.
+                return;
+            }
+        }
+
+        private static Duration next(Duration pause) {
+            Duration doubled = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
+            return doubled.compareTo(LAST_PAUSE) < 0 ? doubled : LAST_PAUSE;
+        }
+
+        /** Connects, and returns true when the server has closed the connection. Returns false if there was none, or if it broke. */
+        private boolean hold() {
+            Target server = target;
+            try (RespSocket mine = new RespSocket(server)) {
+                socket = mine;
+                if (released) {
+                    return false;
+                }
+                mine.dial(CONNECT);
+                Duration delay = untilLogin.apply(System.nanoTime());
+                if (delay.isPositive()) {
+                    tried.countDown();
+                    if (mine.endsWithin(delay)) {
+                        return true;
+                    }
+                }
+                mine.waitAtMost(PING);
+                // Logs in, so that administrators see whose connection this is. A line works without that, too.
+                if (Identity.doubt(server, CONNECT).isEmpty()) {
+                    mine.send(mine.introduction());
+                }
+                tried.countDown();
+                return awaitEnd(mine);
+            } catch (IOException e) {
+                tried.countDown();
+                return false;
+            }
+        }
+
+        private static boolean awaitEnd(RespSocket line) throws IOException {
+            byte[] answer = new byte[USUAL_ANSWER];
+            for (int left = LONGEST_ANSWER; left > 0; ) {
+                try {
+                    int count = line.channel().getInputStream().read(answer);
+                    if (count < 0) {
+                        return true;
+                    }
+                    left -= count;
+                } catch (SocketTimeoutException e) {
+                    line.send(List.of(List.of("PING")));
+                    left = LONGEST_ANSWER;
+                }
+            }
+            return false;
+        }
+    }
+}

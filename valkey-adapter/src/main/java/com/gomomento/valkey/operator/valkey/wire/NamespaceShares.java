@@ -1,0 +1,109 @@
+package com.gomomento.valkey.operator.valkey.wire;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+
+/**
+ * Divides what all clusters use together among their namespaces. One namespace can use up its own share, and no more. So servers that
+ * are many, slow or talkative delay only the clusters of their own namespace.
+ */
+public final class NamespaceShares {
+
+    /** What is scarce, with how much of it one namespace gets and how much there is. */
+    public enum Good {
+        /** Attempts to connect. Each holds a file descriptor, and at a dead Kubernetes node it does so for the whole time limit. */
+        KNOCKS(512, 1024),
+        /** Lines of {@code CLUSTER NODES} in transit. Each of 500 members sends 500 lines, which would not fit into the heap together. */
+        LINES(24_000, 32_000),
+        /** Round trips whose replies exceed {@link ReplyBudget#SMALL_BYTES}. */
+        MEDIUM_REPLIES(24, 96),
+        /** Round trips whose replies exceed {@link ReplyBudget#MEDIUM_BYTES}. */
+        LARGE_REPLIES(1, 3);
+
+        private final int ofOne;
+        private final int ofAll;
+
+        Good(int ofOne, int ofAll) {
+            this.ofOne = ofOne;
+            this.ofAll = ofAll;
+        }
+    }
+
+    /** Something that was taken. Closing it gives it back. */
+    public interface Loan extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private final Map<Good, Semaphore> all = semaphores(good -> good.ofAll);
+    private final Map<String, Share> byNamespace = new HashMap<>();
+    private final Map<String, Share> byIp = new ConcurrentHashMap<>();
+
+    /** For addresses that are asked for the first time. */
+    private final Share ofStrangers = new Share();
+
+    private static Map<Good, Semaphore> semaphores(ToIntFunction<Good> amount) {
+        Map<Good, Semaphore> semaphores = new EnumMap<>(Good.class);
+        for (Good good : Good.values()) {
+            semaphores.put(good, new Semaphore(amount.applyAsInt(good)));
+        }
+        return semaphores;
+    }
+
+    /** Returns the share of the namespace that has this address. */
+    Share of(String ip) {
+        return byIp.getOrDefault(ip, ofStrangers);
+    }
+
+    /** Notes that a cluster of this namespace has these addresses now, in place of those before. */
+    synchronized void assign(String namespace, Set<String> before, Set<String> now) {
+        Share share = byNamespace.computeIfAbsent(namespace, _ -> new Share());
+        before.stream().filter(ip -> !now.contains(ip)).forEach(ip -> byIp.remove(ip, share));
+        now.forEach(ip -> byIp.put(ip, share));
+        if (now.isEmpty() && !byIp.containsValue(share)) {
+            byNamespace.remove(namespace);
+        }
+    }
+
+    /** The share of one namespace. */
+    public final class Share {
+
+        private final Map<Good, Semaphore> own = semaphores(good -> good.ofOne);
+
+        /** Takes some of a good; empty if that much did not become free in time, or if the thread was interrupted. */
+        public Optional<Loan> take(Good good, int amount, Duration patience) {
+            long end = System.nanoTime() + patience.toNanos();
+            Semaphore mine = Objects.requireNonNull(own.get(good));
+            Semaphore common = Objects.requireNonNull(all.get(good));
+            if (!acquire(mine, amount, end)) {
+                return Optional.empty();
+            }
+            if (!acquire(common, amount, end)) {
+                mine.release(amount);
+                return Optional.empty();
+            }
+            return Optional.of(() -> {
+                common.release(amount);
+                mine.release(amount);
+            });
+        }
+
+        private static boolean acquire(Semaphore semaphore, int amount, long end) {
+            try {
+                return semaphore.tryAcquire(amount, end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+    }
+}

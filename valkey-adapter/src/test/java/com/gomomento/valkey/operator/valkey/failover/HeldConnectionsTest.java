@@ -1,0 +1,65 @@
+package com.gomomento.valkey.operator.valkey.failover;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class HeldConnectionsTest {
+
+    private static final NodeName PRIMARY = new NodeName("cache-00001");
+
+    private final BlockingQueue<NodeName> ended = new LinkedBlockingQueue<>();
+
+    @Test
+    void aLineThatWaitsForItsLoginReportsTheEndOfItsServer() throws IOException, InterruptedException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HeldConnections _ = holding(server, Duration.ofHours(1));
+                Socket line = server.accept()) {
+            line.shutdownOutput();
+
+            assertThat(ended.take()).isEqualTo(PRIMARY);
+            assertThat(line.getInputStream().readAllBytes()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLineLogsInWhenItsTurnComes() throws IOException, InterruptedException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HeldConnections _ = holding(server, Duration.ofMillis(50));
+                Socket line = server.accept()) {
+            assertThat(line.getInputStream().readNBytes(12)).asString(US_ASCII).endsWith("AUTH");
+            assertThat(ended).isEmpty();
+
+            line.shutdownOutput();
+
+            assertThat(ended.take()).isEqualTo(PRIMARY);
+        }
+    }
+
+    private HeldConnections holding(ServerSocket server, Duration untilLogin) {
+        HeldConnections lines = new HeldConnections((_, report) -> report.run(), _ -> untilLogin);
+        Target target = new Target(
+                PRIMARY, server.getInetAddress().getHostAddress(), server.getLocalPort(), SecretText.of("secret"));
+        lines.hold(new ClusterKey("shop", "cache"), List.of(target), name -> () -> {
+            ended.add(name);
+            return Optional.empty();
+        });
+        return lines;
+    }
+}

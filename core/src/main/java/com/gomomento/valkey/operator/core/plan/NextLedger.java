@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
+import com.gomomento.valkey.operator.core.plan.situation.Deaths;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
@@ -104,6 +105,7 @@ final class NextLedger {
 
     private static Memories memories(Situation situation, Draft draft) {
         return Memories.NONE
+                .with(Deaths.LAST_EXITS, situation.deaths().lastExits())
                 .with(FailedMoves.FAILURES, FailedMoves.failures(situation, draft.actions()))
                 .with(FailedHandovers.FAILURES, FailedHandovers.failures(situation))
                 .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))

@@ -94,10 +94,10 @@ class WholeLoadTest {
 
     @Test
     void aSoundFileIsNeverSaidToNeedARepair() {
-        assertThat(
-                        ServerExit.lastLine(
+        assertThat(ServerExit.ofLog(
                                 "7:M 29 Dec 2026 10:57:36.181 # Bad file format reading the append only file appendonly.aof.1.base.rdb: "
-                                        + "make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>"))
+                                        + "make a backup of your AOF file, then use ./valkey-check-aof --fix <filename.manifest>")
+                        .words())
                 .endsWith("appendonly.aof.1.base.rdb; a newer Valkey may have written it");
     }
 

@@ -51,8 +51,9 @@ class ModulesIT extends RealServers {
                         lines(module("hellotype")) + "hellotype.size 1",
                         "Unused Module Configuration: hellotype.size")
                 .forEach((lines, cause) -> {
-                    String words = ServerExit.lastLine(logOfFailedStart(release, lines));
-                    assertThat(words).contains(cause).matches(ServerExit::blameInput);
+                    ServerExit exit = ServerExit.ofLog(logOfFailedStart(release, lines));
+                    assertThat(exit.words()).contains(cause);
+                    assertThat(exit.cause()).isEqualTo(ServerExit.Cause.DIRECTIVES);
                 });
     }
 
@@ -109,9 +110,10 @@ class ModulesIT extends RealServers {
 
         await(
                 "their end",
-                () -> lacking.stream().allMatch(replica -> ServerExit.blameInput(ServerExit.lastLine(replica.log()))));
-        assertThat(ServerExit.lastLine(lacking.getFirst().log())).contains("no matching module type 'hellotype'");
-        assertThat(ServerExit.lastLine(lacking.getLast().log())).contains("AUX module data", "test__rdb");
+                () -> lacking.stream()
+                        .allMatch(replica -> ServerExit.ofLog(replica.log()).cause() == ServerExit.Cause.DIRECTIVES));
+        assertThat(ServerExit.ofLog(lacking.getFirst().log()).words()).contains("no matching module type 'hellotype'");
+        assertThat(ServerExit.ofLog(lacking.getLast().log()).words()).contains("AUX module data", "test__rdb");
     }
 
     /** Without the directive, a failover to a replica that calls itself in sync would lose the write. */

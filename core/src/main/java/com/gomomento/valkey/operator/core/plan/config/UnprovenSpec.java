@@ -163,7 +163,7 @@ public final class UnprovenSpec {
     private static Optional<String> failure(Member member, Situation situation) {
         PodView pod = member.pod().orElseThrow();
         if (pod.finished()) {
-            String how = ServerExit.of(pod);
+            String how = ServerExit.of(pod).words();
             return situation.deaths().diedSoon(member)
                     ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " has exited" : how)
                     : Optional.empty();

@@ -7,8 +7,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a pod ended, in Kubernetes' and the server's own words. */
-public final class ServerExit {
+/**
+ * How a pod's server ended.
+ *
+ * @param words for example {@code Error, exit code 1: Bad directive}; empty if nothing is known
+ * @param version the version that the server has named in its last lines
+ */
+public record ServerExit(String words, Cause cause, Optional<ServerVersion> version) {
 
     private static final int MAX_LENGTH = 300;
     private static final String OUT_OF_MEMORY = "OOMKilled";
@@ -28,7 +33,12 @@ public final class ServerExit {
     private static final Pattern FAILED_COMMAND =
             Pattern.compile("error to its AOF-loading-client: ('.*' after processing the command '[^']*')");
 
-    private static final String LOAD_FAILED = "a command of the append-only file fails: ";
+    private static final List<String> BAD_DIRECTIVES = List.of(
+            FATAL,
+            "Can't load module",
+            "Module Configuration detected",
+            "no matching module",
+            "Failed to configure LOCALE");
 
     /** Servers advise a repair of every file that they can't read. The operator starts them only on files that it has found sound. */
     private static final Pattern REPAIR_ADVICE =
@@ -36,47 +46,90 @@ public final class ServerExit {
 
     private static final int MOST_CAUSES = 3;
 
-    private ServerExit() {}
-
-    /** Returns for example {@code Error, exit code 1: Bad directive}; empty if nothing is known. */
-    public static String of(PodView pod) {
-        if (outOfMemory(pod)) {
-            // The server had no time for a last word, so its last line is about something else.
-            return OUT_OF_MEMORY + ": out of memory";
-        }
-        // The container runtime reports this end for containers that it finds dead when it starts.
-        return pod.exit()
-                .map(exit -> exit.reason().equals("Unknown") && exit.exitCode().equals(Optional.of(255))
-                        ? "its Kubernetes node has restarted"
-                        : sentence(exit))
-                .orElse("");
+    /** What the server's last lines blame. */
+    public enum Cause {
+        DIRECTIVES,
+        /** A command of its append-only file has failed. */
+        AOF_COMMAND,
+        /** It has ended with exit code 0 and without a message. */
+        SILENT_SUCCESS,
+        OTHER
     }
 
-    /** True if a server says that it ended because of its directives. */
-    public static boolean blameInput(String words) {
-        return words.contains(FATAL)
-                || words.contains("Can't load module")
-                || words.contains("Module Configuration detected")
-                || words.contains("no matching module")
-                || words.contains("Failed to configure LOCALE");
+    /** Creates an exit that blames nothing in particular. */
+    public ServerExit(String words) {
+        this(words, Cause.OTHER, Optional.empty());
+    }
+
+    /** Returns how the server of a pod ended, by what Kubernetes has kept. */
+    public static ServerExit of(PodView pod) {
+        if (outOfMemory(pod)) {
+            // The server had no time for a last line, so its log is about something else.
+            return new ServerExit(OUT_OF_MEMORY + ": out of memory");
+        }
+        return pod.exit().map(ServerExit::of).orElse(new ServerExit(""));
+    }
+
+    private static ServerExit of(PodView.Exit exit) {
+        // The container runtime reports this end for containers that it finds dead when it starts.
+        if (exit.reason().equals("Unknown") && exit.exitCode().equals(Optional.of(255))) {
+            return new ServerExit("its Kubernetes node has restarted");
+        }
+        String how = exit.reason()
+                + exit.exitCode().map(number -> ", exit code " + number).orElse("");
+        if (exit.message().isBlank()) {
+            return new ServerExit(
+                    how, exit.exitCode().equals(Optional.of(0)) ? Cause.SILENT_SUCCESS : Cause.OTHER, Optional.empty());
+        }
+        ServerExit logged = ofLog(exit.message());
+        return new ServerExit(how + ": " + logged.words(), logged.cause(), logged.version());
     }
 
     /**
-     * Returns the words with what is behind an exit code 0, or the cause alone if they show that the image has another release
-     * than it is said to have.
+     * Returns the last line of a log that is not blank. For a fatal configuration error it returns all lines of the error: they name the
+     * line's number, its text and the mistake. For a module that fails, the warnings before that line come first. Each part is cut at 300 characters.
      */
-    public static String explained(String words, ServerVersion said) {
+    public static ServerExit ofLog(String log) {
+        List<String> lines =
+                log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        if (lines.isEmpty()) {
+            return new ServerExit("it left no message");
+        }
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).startsWith(FATAL)) {
+                return quoting(cut(String.join(" ", lines.subList(i, lines.size()))));
+            }
+        }
+        Matcher failed = FAILED_COMMAND.matcher(log);
+        if (failed.find() && log.contains("panicked sending an error to its AOF-loading-client")) {
+            return new ServerExit(
+                    "a command of the append-only file fails: " + cut(failed.group(1)),
+                    Cause.AOF_COMMAND,
+                    Optional.empty());
+        }
+        return quoting(
+                GIVES_UP.matcher(lines.getLast()).find()
+                        ? withCause(lines)
+                        : cut(REPAIR_ADVICE
+                                .matcher(lines.getLast())
+                                .replaceFirst("; a newer Valkey may have written it")));
+    }
+
+    private static ServerExit quoting(String serversLines) {
+        return new ServerExit(
+                serversLines,
+                BAD_DIRECTIVES.stream().anyMatch(serversLines::contains) ? Cause.DIRECTIVES : Cause.OTHER,
+                VERSION.matcher(serversLines).results().findFirst().map(found -> ServerVersion.parse(found.group(1))));
+    }
+
+    /** Returns the words with what is behind an exit code 0. If the image has another release than {@code said}, it returns only that. */
+    public String explained(ServerVersion said) {
         // A server checks a file that it can't load, and ends with the result of that check, which skips the data
         // of modules. Kubernetes keeps no last lines of a container that ended with 0.
-        if (words.endsWith(", exit code 0")) {
-            return words
-                    + ", as a server ends when it is shut down, or when a full sync has data of a module that it lacks";
-        }
-        return VERSION.matcher(words)
-                .results()
-                .findFirst()
-                .flatMap(found -> wrongVersion(ServerVersion.parse(found.group(1)), said))
-                .orElse(words);
+        return cause == Cause.SILENT_SUCCESS
+                ? words
+                        + ", as a server ends when it is shut down, or when a full sync has data of a module that it lacks"
+                : version.flatMap(runs -> wrongVersion(runs, said)).orElse(words);
     }
 
     /** Says so if two versions are of different releases. */
@@ -84,11 +137,6 @@ public final class ServerExit {
         return runs.release().equals(said.release())
                 ? Optional.empty()
                 : Optional.of("the image has " + runs + ", its ValkeyImage says " + said + "; correct its version");
-    }
-
-    /** True if the words of {@link #of} say that a server ended at a command of its append-only file. */
-    public static boolean blameACommand(String words) {
-        return words.contains(LOAD_FAILED);
     }
 
     /** True if the kernel killed the server because its container was out of memory. */
@@ -99,36 +147,6 @@ public final class ServerExit {
                         .filter(exit -> exit.reason().equals(OUT_OF_MEMORY)
                                 && exit.exitCode().isPresent())
                         .isPresent();
-    }
-
-    private static String sentence(PodView.Exit exit) {
-        String code = exit.exitCode().map(number -> ", exit code " + number).orElse("");
-        String lastLine = exit.message().isBlank() ? "" : ": " + lastLine(exit.message());
-        return exit.reason() + code + lastLine;
-    }
-
-    /**
-     * Returns the last line that is not blank. For a fatal configuration error it returns all lines of the error: they name the
-     * line's number, its text and the mistake. For a module that fails, the warnings before that line come first. Each part is cut at 300 characters.
-     */
-    public static String lastLine(String log) {
-        List<String> lines =
-                log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
-        if (lines.isEmpty()) {
-            return "it left no message";
-        }
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).startsWith(FATAL)) {
-                return cut(String.join(" ", lines.subList(i, lines.size())));
-            }
-        }
-        Matcher failed = FAILED_COMMAND.matcher(log);
-        if (failed.find() && log.contains("panicked sending an error to its AOF-loading-client")) {
-            return LOAD_FAILED + cut(failed.group(1));
-        }
-        return GIVES_UP.matcher(lines.getLast()).find()
-                ? withCause(lines)
-                : cut(REPAIR_ADVICE.matcher(lines.getLast()).replaceFirst("; a newer Valkey may have written it"));
     }
 
     private static String withCause(List<String> lines) {

@@ -34,9 +34,8 @@ public final class BootstrapFailure {
                 + exit.reason()
                 + exit.exitCode().map(code -> ", exit code " + code).orElse("")
                 + ": "
-                + ServerExit.explained(
-                        ServerExit.lastLine(exit.message()),
-                        inputs.spec().server().version()));
+                + ServerExit.ofLog(exit.message())
+                        .explained(inputs.spec().server().version()));
     }
 
     /** True if this ended pod must be kept as evidence. */

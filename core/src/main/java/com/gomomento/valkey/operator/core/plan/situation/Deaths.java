@@ -7,11 +7,13 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -31,13 +33,19 @@ public final class Deaths {
     /** No pod is deleted for a shorter silence. */
     private static final Duration SILENT = Duration.ofSeconds(5);
 
+    public static final Memory<ShardId, ServerExit> LAST_EXITS =
+            Memory.allowingRest("how the last crashed server ended");
+
     private final ObservedCluster cluster;
+    private final SortedMap<ShardId, ServerExit> lastExits;
     private final SortedMap<ShardId, Ledger.Crashes> crashes;
     private final MemoryKills memoryKills;
 
     Deaths(ObservedCluster cluster, PodInputs inputs) {
         this.cluster = cluster;
-        this.crashes = Collections.unmodifiableSortedMap(crashes(cluster, inputs));
+        this.lastExits = new TreeMap<>(cluster.memories().of(LAST_EXITS));
+        this.crashes = Collections.unmodifiableSortedMap(crashes(cluster, inputs, lastExits));
+        lastExits.keySet().retainAll(crashes.keySet());
         this.memoryKills = MemoryKills.of(cluster);
     }
 
@@ -49,6 +57,11 @@ public final class Deaths {
     /** Returns the deaths of members soon after their start, by shard, including those that are seen now. */
     public SortedMap<ShardId, Ledger.Crashes> crashes() {
         return crashes;
+    }
+
+    /** Returns how the last of the {@link #crashes} in each shard ended. */
+    public SortedMap<ShardId, ServerExit> lastExits() {
+        return Collections.unmodifiableSortedMap(lastExits);
     }
 
     /** Returns the deaths in a shard, if servers made from the current inputs end there again and again. */
@@ -101,7 +114,8 @@ public final class Deaths {
                         .isBefore(cluster.now());
     }
 
-    private static SortedMap<ShardId, Ledger.Crashes> crashes(ObservedCluster cluster, PodInputs inputs) {
+    private static SortedMap<ShardId, Ledger.Crashes> crashes(
+            ObservedCluster cluster, PodInputs inputs, Map<ShardId, ServerExit> lastExits) {
         SortedMap<ShardId, Ledger.Crashes> crashes =
                 new TreeMap<>(cluster.ledger().crashes());
         crashes.values()
@@ -124,15 +138,17 @@ public final class Deaths {
             pods.stream()
                     .filter(pod -> !counted.contains(pod.uid()))
                     .reduce((_, later) -> later)
-                    .ifPresent(last -> crashes.put(
-                            shard,
-                            new Ledger.Crashes(
-                                    before == null ? 1 : before.count() + 1,
-                                    last.name(),
-                                    uids,
-                                    cluster.now(),
-                                    last.finished() ? ServerExit.of(last) : "it stopped answering before it had joined",
-                                    inputs.fingerprint())));
+                    .ifPresent(last -> {
+                        ServerExit exit = last.finished()
+                                ? ServerExit.of(last)
+                                : new ServerExit("it stopped answering before it had joined");
+                        lastExits.put(shard, exit);
+                        int count = before == null ? 1 : before.count() + 1;
+                        crashes.put(
+                                shard,
+                                new Ledger.Crashes(
+                                        count, last.name(), uids, cluster.now(), exit.words(), inputs.fingerprint()));
+                    });
         });
         return crashes;
     }

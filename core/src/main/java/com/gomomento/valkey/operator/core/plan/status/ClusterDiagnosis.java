@@ -104,17 +104,17 @@ final class ClusterDiagnosis {
     }
 
     private static void tellCrash(Shard shard, Ledger.Crashes crashes, Situation situation, Draft draft) {
+        ServerExit exit = situation.deaths().lastExits().getOrDefault(shard.id(), new ServerExit(crashes.lastWords()));
         draft.because(
-                situation.hasBeenActive() && ServerExit.blameInput(crashes.lastWords())
+                situation.hasBeenActive() && exit.cause() == ServerExit.Cause.DIRECTIVES
                         ? Reason.Kind.INPUT
                         : Reason.Kind.CRASHING,
                 "pod " + crashes.lastNode() + " of shard " + shard.id().index() + " crashed soon after its start, "
                         + crashes.count() + " times in a row"
-                        + (crashes.lastWords().isEmpty()
+                        + (exit.words().isEmpty()
                                 ? ""
                                 : ": "
-                                        + ServerExit.explained(
-                                                crashes.lastWords(),
+                                        + exit.explained(
                                                 situation.spec().server().version())));
     }
 

@@ -80,6 +80,7 @@ final class MemberDiagnosis {
             String how = member.pod()
                     .filter(pod -> pod.exit().flatMap(PodView.Exit::exitCode).orElse(1) != 0)
                     .map(ServerExit::of)
+                    .map(ServerExit::words)
                     .filter(words -> !words.isEmpty())
                     .map(words -> " (" + words + ")")
                     .orElse("");
@@ -123,7 +124,10 @@ final class MemberDiagnosis {
                 Reason.Kind.BLOCKED,
                 "pod " + member.name()
                         + " serves, but can't become Ready again because another of its containers has exited ("
-                        + member.pod().map(ServerExit::of).orElse("") + "); delete the pod to have it replaced");
+                        + member.pod()
+                                .map(ServerExit::of)
+                                .map(ServerExit::words)
+                                .orElse("") + "); delete the pod to have it replaced");
     }
 
     /** Warns, because restarting a kubelet ends the servers of its pods. */

@@ -63,8 +63,8 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** True if the last server of the shard has ended at a command of its file. */
     boolean hasFailedAtACommand() {
-        return Optional.ofNullable(situation.deaths().crashes().get(volume.shard()))
-                .filter(crashes -> ServerExit.blameACommand(crashes.lastWords()))
+        return Optional.ofNullable(situation.deaths().lastExits().get(volume.shard()))
+                .filter(exit -> exit.cause() == ServerExit.Cause.AOF_COMMAND)
                 .isPresent();
     }
 

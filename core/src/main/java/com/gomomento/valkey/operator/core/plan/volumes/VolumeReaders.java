@@ -118,7 +118,8 @@ final class VolumeReaders {
 
     private static Optional<String> trouble(VolumeReader reader, Situation situation) {
         if (reader.result().isPresent()) {
-            return Optional.of("failed: " + ServerExit.lastLine(reader.result().get()));
+            return Optional.of(
+                    "failed: " + ServerExit.ofLog(reader.result().get()).words());
         }
         String where =
                 reader.machine().map(name -> " on Kubernetes node " + name).orElse("");

@@ -39,8 +39,9 @@ class DecisionTableTest {
                 # Decisions
 
                 The planner runs these rules from top to bottom in each step. A *repair* also runs while the spec is Invalid, and a *change*
-                does not. Each name begins with its package under `core.plan`. This page is generated from the rules' Javadoc, which also
-                says what evidence each rule needs and what is checked once more just before its action.
+                does not, except that `RebalanceRule` finishes a resharding. Each name begins with its package under `core.plan`. This page
+                is generated from the rules' Javadoc, which also says what evidence each rule needs and what is
+                checked once more just before its action.
                 """);
         for (Planner.Group group : Planner.GROUPS) {
             page.append("\n## ")

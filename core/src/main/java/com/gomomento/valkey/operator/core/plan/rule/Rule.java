@@ -14,6 +14,9 @@ public sealed interface Rule {
     /** Keeps a cluster serving. It also runs while the written spec is Invalid, with the spec in force. */
     non-sealed interface Repair extends Rule {}
 
-    /** Alters pods, servers or objects that work. It does not run while the written spec is Invalid (invariant S16). */
+    /**
+     * Alters pods, servers or objects that work. It does not run while the written spec is Invalid (invariant S16). The
+     * one exception is RebalanceRule, which finishes the resharding of the spec in force.
+     */
     non-sealed interface Change extends Rule {}
 }

@@ -21,7 +21,8 @@ final class DrainIntoOneSurvivor implements Rule.Repair {
             return;
         }
         Member source = leave.getFirst();
-        draft.slotsToMove(source.answer().orElseThrow().self().slots().size());
+        draft.resharding()
+                .noteSlotsLeft(source.answer().orElseThrow().self().slots().size());
         draft.act(new ValkeyAction.MoveSlots(
                 source.name(),
                 source.liveId(),

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 /** Slots move while the servers sync once a second. The giver may sync the deletion of a key before the taker syncs the key. */
 final class MoveWithoutFsync implements Planning {
 
-    private final Planning rules = HistoricalBug.with(Map.of(AppendOnlyFileRule.class, (_, _) -> {}));
+    private final Planning rules = HistoricalBug.with(Map.of(AppendOnlyFileRule.class, (Rule.Repair) (_, _) -> {}));
 
     @Override
     public Plan plan(

@@ -12,7 +12,7 @@
 
   <artifactId>valkey-operator-k8s-adapter</artifactId>
   <name>Valkey Operator: k8s-adapter</name>
-  <description>Custom resources, informers, observer and executor, on the fabric8 client. Knows no Valkey.</description>
+  <description>Custom resources, watches, observer and executor. fabric8 supplies the configuration and HTTP. Knows no Valkey.</description>
 
   <dependencies>
     <dependency>

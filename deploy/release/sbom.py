@@ -58,6 +58,16 @@ def check_jars(layers: pathlib.Path, libraries: list[Component]) -> None:
             sys.exit(f"sbom.py: the image holds {jar.name}, but Maven's SBOM has no library with its checksum")
 
 
+def drop_unshipped(layers: pathlib.Path, sbom: Component) -> None:
+    """Maven lists all dependencies, but the image leaves out those that nothing loads."""
+    shipped = {hashlib.sha256(jar.read_bytes()).hexdigest() for jar in layers.glob("**/*.jar")}
+    unshipped = {library["bom-ref"] for library in sbom["components"]
+                 if library.get("hashes") and shipped.isdisjoint(digest["content"] for digest in library["hashes"])}
+    sbom["components"] = [library for library in sbom["components"] if library["bom-ref"] not in unshipped]
+    sbom["dependencies"] = [entry | {"dependsOn": [ref for ref in entry.get("dependsOn", []) if ref not in unshipped]}
+                            for entry in sbom["dependencies"] if entry["ref"] not in unshipped]
+
+
 def add_program(sbom: Component, other: Component) -> None:
     """Libraries that both programs use are listed once, with the dependencies that the first program has for them."""
     for part, key in ("components", "bom-ref"), ("dependencies", "ref"):
@@ -69,6 +79,7 @@ def main(layers: pathlib.Path, operator_sbom: pathlib.Path, mover_sbom: pathlib.
     sbom, movers = json.loads(operator_sbom.read_text()), json.loads(mover_sbom.read_text())
     add_program(sbom, movers)
     check_jars(layers, sbom["components"])
+    drop_unshipped(layers, sbom)
     release = settings(layers / "base/usr/lib/os-release")["VERSION_ID"]
     debian = {"type": "operating-system", "bom-ref": "debian", "name": "debian", "version": release}
     packages = debian_packages(layers / "base", release)

@@ -89,6 +89,8 @@ is_listed_in() {
     for jar in "$root"/opt/valkey-operator/{lib,mover}/*.jar; do
         [[ ${jar##*/} = @(operator-app|valkey-operator-mover)-* ]] || grep -F "$(sha256sum <"$jar" | cut -c1-64)" "$1" || { echo "no $jar" && return 1; }
     done
+    diff <(cd "$root/opt/valkey-operator/lib" && printf '%s\n' kubernetes-*.jar | sort) \
+        <(jq -r '.components[] | select(.name | startswith("kubernetes-")) | "\(.name)-\(.version).jar"' "$1" | sort)
 }
 
 check "the image for $architecture rests on Debian stable" grep -x "VERSION_CODENAME=$DEBIAN_STABLE" "$root/etc/os-release"

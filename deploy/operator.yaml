@@ -221,6 +221,8 @@ data:
   # metricsPort: "8080"
   # The image of the pods that run backups, restores and imports. Without it, the operator takes the image of its own pod.
   # moverImage: registry.example.com/valkey-operator:0.7.0
+  # What carries the operator's commands to the servers: socket or glide.
+  # transport: socket
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -12,7 +12,7 @@
 
   <artifactId>valkey-operator-valkey-adapter</artifactId>
   <name>Valkey Operator: valkey-adapter</name>
-  <description>One node's admin client, parsers, observer and executor, on Valkey GLIDE. Knows no Kubernetes.</description>
+  <description>One node's admin client, parsers, observer and executor, on sockets or Valkey GLIDE. Knows no Kubernetes.</description>
 
   <dependencies>
     <dependency>

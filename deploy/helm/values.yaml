@@ -17,6 +17,7 @@ logLevel: info
 defaultZoneSpread: bestEffort
 watchNamespace: ""
 moverImage: ""
+transport: ""
 
 nodeSelector: {}
 tolerations: []

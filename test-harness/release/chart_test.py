@@ -130,7 +130,7 @@ class Options(unittest.TestCase):
 
     def test_each_setting_restarts_the_operator(self) -> None:
         settings: list[tuple[str, Any]] = [("defaultZoneSpread", "required"), ("watchNamespace", "123"), ("monitoring.metricsPort", 9000),
-                                           ("moverImage", "registry.example/mover:1")]
+                                           ("moverImage", "registry.example/mover:1"), ("transport", "glide")]
         usual = pod(render({}))["metadata"]
         for path, value in settings:
             rendered = render(nested(path, value))
@@ -188,7 +188,7 @@ class Options(unittest.TestCase):
     def test_bad_values_are_refused_by_name(self) -> None:
         bad: list[tuple[str, Any]] = [
             ("image", ""), ("image", None), ("image", "a b"), ("image", {"tag": "1"}), ("imagePullPolicy", "always"),
-            ("moverImage", "a b"), ("moverImage", {"tag": "1"}),
+            ("transport", "grpc"), ("moverImage", "a b"), ("moverImage", {"tag": "1"}),
             ("imagePullSecrets", ["login"]), ("replicaCount", -1), ("resources.limits.memory", "1GB"), ("resources.limit", {}),
             ("logLevel", ""), ("logLevel", None), ("defaultZoneSpread", "strict"), ("watchNamespace", "a,b"), ("nodeSelectors", {}),
             ("nodeSelector.pool", True), ("tolerations", [{"effect": "Never"}]), ("affinity.node", {}), ("priorityClassName", "High"),

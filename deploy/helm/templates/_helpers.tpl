@@ -45,6 +45,9 @@ watchNamespace: {{ quote . }}
 {{- if or .Values.moverImage .Values.watchNamespace }}
 moverImage: {{ .Values.moverImage | default .Values.image | quote }}
 {{- end }}
+{{- with .Values.transport }}
+transport: {{ quote . }}
+{{- end }}
 {{- with include "valkey-operator.metricsPort" . }}
 metricsPort: {{ quote . }}
 {{- end }}

@@ -85,9 +85,12 @@ public final class Main {
     }
 
     private static void run(Fabric8KubernetesPort kubernetes, OperatorConfig config) throws InterruptedException {
+        config.transport()
+                .whyUnavailable()
+                .ifPresent(why -> LOG.atWarn().addKeyValue("error", why).log("GLIDE cannot be loaded, using sockets"));
         FirstSteps starts = new FirstSteps();
         GlideValkeyPort valkey = new GlideValkeyPort(
-                GlideValkeyPort.Settings.DEFAULT,
+                GlideValkeyPort.Settings.DEFAULT.withTransport(config.transport()),
                 Clock.systemUTC(),
                 (key, work) -> starts.giveWayTo(() -> Fleet.onHangUp(key, work)));
         Optional<Metrics> metrics = config.metricsPort().map(Main::serveMetrics);

@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.app;
 
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.valkey.Transport;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,12 +15,14 @@ import java.util.stream.Stream;
  * @param metricsPort 1024 to 65535; by default no port is open
  * @param watchNamespace the only namespace to look after; all by default
  * @param moverImage for backups, restores and imports; the operator's own by default
+ * @param transport to the servers; {@code socket} by default
  */
 record OperatorConfig(
         ZoneSpread defaultZoneSpread,
         Optional<Integer> metricsPort,
         Optional<String> watchNamespace,
-        Optional<String> moverImage) {
+        Optional<String> moverImage,
+        Transport transport) {
 
     /** The name of the ConfigMap. It is in the operator's own namespace. */
     static final String CONFIG_MAP = "valkey-operator-config";
@@ -40,9 +44,20 @@ record OperatorConfig(
                         value,
                         port(data.getOrDefault("metricsPort", "").strip()),
                         namespace(data.getOrDefault("watchNamespace", "").strip()),
-                        Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty())))
+                        Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty()),
+                        transport(data.getOrDefault("transport", "").strip())))
                 .orElseThrow(() -> new IllegalArgumentException(DEFAULT_ZONE_SPREAD + " of ConfigMap " + CONFIG_MAP
                         + " is '" + spread + "', allowed is bestEffort or required"));
+    }
+
+    private static Transport transport(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "", "socket" -> Transport.SOCKET;
+            case "glide" -> Transport.GLIDE;
+            default ->
+                throw new IllegalArgumentException(
+                        "transport of ConfigMap " + CONFIG_MAP + " is '" + text + "', allowed is socket or glide");
+        };
     }
 
     private static Optional<Integer> port(String text) {

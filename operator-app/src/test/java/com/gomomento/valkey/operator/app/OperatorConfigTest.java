@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.valkey.Transport;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,16 @@ class OperatorConfigTest {
         assertThatThrownBy(() -> OperatorConfig.parse(Map.of("defaultZoneSpread", "sideways")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("defaultZoneSpread", "'sideways'", "bestEffort or required");
+    }
+
+    @Test
+    void readsTheTransportInAnySpelling() {
+        assertThat(OperatorConfig.parse(Map.of()).transport()).isEqualTo(Transport.SOCKET);
+        assertThat(OperatorConfig.parse(Map.of("transport", " GLIDE\n")).transport())
+                .isEqualTo(Transport.GLIDE);
+        assertThatThrownBy(() -> OperatorConfig.parse(Map.of("transport", "grpc")))
+                .hasMessageContaining(
+                        "transport of ConfigMap valkey-operator-config is 'grpc', allowed is socket or glide");
     }
 
     @Test

@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Connects the core to valkey-servers, with one socket for each and with GLIDE for moving keys. Thread-safe. Every call ends within the limits in {@link Settings},
+ * Connects the core to valkey-servers, with one connection for each over a {@link Transport}. Thread-safe. Every call ends within the limits in {@link Settings},
  * whatever a server does, and its replies have a budget. A silent server doesn't delay the answers of others.
  */
 public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
@@ -52,7 +52,9 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private final FanOut fanOut;
     private final Observer observer;
     private final ValkeyCommands executor;
-    private final HeldConnections lifelines;
+    private final ValkeyCommands onSockets;
+    private final Transport transport;
+    private final HeldConnections held;
     private final Certificates certificates;
     private final Thread housekeeper;
 
@@ -77,7 +79,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param onHangUp must run the work that it is given for a cluster, for instance inside a span of the log
      */
     public GlideValkeyPort(Settings settings, InstantSource clock, BiConsumer<ClusterKey, Runnable> onHangUp) {
-        this.lifelines = new HeldConnections(onHangUp);
+        this.held = new HeldConnections(onHangUp);
         this.limits = new Limits(
                 settings.knock(),
                 settings.observe(),
@@ -86,16 +88,18 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 settings.connections(),
                 settings.openingsAtOnce());
         this.clock = clock;
-        this.connections = new Connections(limits, System::nanoTime);
+        this.transport = settings.transport().whyUnavailable().isEmpty() ? settings.transport() : Transport.SOCKET;
+        this.connections = new Connections(limits, transport == Transport.GLIDE, System::nanoTime);
         this.fanOut = new FanOut();
         this.observer = new Observer(connections, fanOut, limits);
         this.executor = new ValkeyCommands(connections, fanOut, limits);
+        this.onSockets = new ValkeyCommands(connections.sockets(), fanOut, limits);
         this.certificates = new Certificates(connections, fanOut, limits);
         this.housekeeper = Thread.ofVirtual().name("valkey-housekeeper").start(this::keepHouse);
     }
 
     /**
-     * The limits of a port.
+     * The limits and the transport of a port.
      *
      * @param knock for checking with a plain socket whether a server answers
      * @param observe for one round trip that only reads
@@ -103,9 +107,16 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
      * @param idle after this time without use, a connection is closed
      * @param connections how many connections may be open
      * @param openingsAtOnce how many connections may be opened at the same time, after their servers answered a knock
+     * @param transport what carries questions and commands. If the host can't use it, the port takes {@link Transport#SOCKET}.
      */
     public record Settings(
-            Duration knock, Duration observe, Duration command, Duration idle, int connections, int openingsAtOnce) {
+            Duration knock,
+            Duration observe,
+            Duration command,
+            Duration idle,
+            int connections,
+            int openingsAtOnce,
+            Transport transport) {
 
         /** The limits in production. An observation usually ends within 1.6 s, a command within 2 s. */
         public static final Settings DEFAULT = new Settings(
@@ -124,6 +135,27 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
             Check.atLeast("connections", 1, connections);
             Check.atLeast("openingsAtOnce", 1, openingsAtOnce);
         }
+
+        /** Creates settings with {@link Transport#SOCKET}. */
+        public Settings(
+                Duration knock,
+                Duration observe,
+                Duration command,
+                Duration idle,
+                int connections,
+                int openingsAtOnce) {
+            this(knock, observe, command, idle, connections, openingsAtOnce, Transport.SOCKET);
+        }
+
+        /** Returns a copy with another transport. */
+        public Settings withTransport(Transport other) {
+            return new Settings(knock, observe, command, idle, connections, openingsAtOnce, other);
+        }
+    }
+
+    /** Returns the transport in use. */
+    public Transport transport() {
+        return transport;
     }
 
     @Override
@@ -179,7 +211,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
 
     @Override
     public Optional<FailoverPort> failovers() {
-        return Optional.of(new Failovers(lifelines, connections, fanOut, executor));
+        return Optional.of(new Failovers(held, connections.sockets(), fanOut, onSockets));
     }
 
     @Override
@@ -208,7 +240,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 .take(NamespaceShares.Good.LINES, targets.size(), limits.longestAction())
                 .map(lines -> {
                     try (lines) {
-                        return executor.run(targets, action);
+                        return (action instanceof ValkeyAction.Failover ? onSockets : executor).run(targets, action);
                     }
                 })
                 .orElseGet(() -> new ActionResult.Rejected("other commands in this namespace took too long"));
@@ -245,7 +277,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     @Override
     public void close() {
         housekeeper.interrupt();
-        lifelines.close();
+        held.close();
         fanOut.close();
         connections.close();
     }

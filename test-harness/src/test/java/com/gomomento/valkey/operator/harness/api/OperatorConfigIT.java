@@ -64,6 +64,22 @@ class OperatorConfigIT {
     }
 
     @Test
+    void aHostThatCannotLoadGlideSaysSoAndGoesOnWithSockets(Scenario scenario) {
+        scenario.cluster("shop", 1, 0);
+        configure(scenario, "transport", "glide");
+        Map<String, String> environment = Map.of("RUST_LOG", "info", "JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=/usr");
+
+        try (GuestOperator guest = GuestOperator.watching(scenario, "no-glide", environment)) {
+            guest.awaitRunning().awaitLine("active tick", END);
+
+            assertThat(guest.lines().getFirst()).satisfies(line -> {
+                assertThat(line.message()).isEqualTo("GLIDE cannot be loaded, using sockets");
+                assertThat(line.field("error").asText()).startsWith("GLIDE's native library can't be loaded into /usr");
+            });
+        }
+    }
+
+    @Test
     void asShippedNothingListens(Scenario scenario) throws IOException {
         long process = scenario.bench().operator().processesOfOne().getFirst();
 

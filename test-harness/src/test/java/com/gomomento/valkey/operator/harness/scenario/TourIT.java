@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -28,9 +29,39 @@ class TourIT {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final String SECRET = "shop-tls";
 
+    /** On this minor version of Kubernetes, the operator talks to the servers through GLIDE. */
+    private static final int WITH_GLIDE = 33;
+
     @Test
     void aSecuredClusterLosesNoWrite(Scenario scenario, @TempDir Path folder)
             throws IOException, GeneralSecurityException {
+        // The transports take turns, so that the tour runs with both and costs no further time.
+        if (LocalCluster.minorVersion(scenario.bench().client()) != WITH_GLIDE) {
+            tour(scenario, folder);
+            return;
+        }
+        try {
+            restartOperator(scenario, "glide");
+            tour(scenario, folder);
+            long process = scenario.bench().operator().processesOfOne().getFirst();
+            assertThat(Files.readString(Path.of("/proc/" + process + "/maps"))).contains("libglide");
+            assertThat(scenario.bench().log().lines())
+                    .noneMatch(line -> line.says("GLIDE cannot be loaded, using sockets"));
+        } finally {
+            restartOperator(scenario, "");
+        }
+    }
+
+    private static void restartOperator(Scenario scenario, String transport) {
+        String patch = "{\"data\": {\"transport\": \"" + transport + "\"}}";
+        scenario.bench()
+                .kubectl()
+                .run("-n", Operator.NAMESPACE, "patch", "configmap", "valkey-operator-config", "-p", patch);
+        scenario.bench().operator().scale(0);
+        scenario.bench().operator().scale(1);
+    }
+
+    private static void tour(Scenario scenario, Path folder) throws IOException, GeneralSecurityException {
         String host = "shop." + scenario.namespace() + ".svc.cluster.local";
         Authority authority = Authority.root(folder);
         TlsFiles first = authority.issue(host, YEAR);

@@ -52,6 +52,6 @@ public final class StandaloneServers implements StandalonePort {
 
     @Override
     public Session open(Target server) {
-        return new StandaloneSession(connections, server, limits);
+        return new StandaloneSession(connections.sockets(), server, limits);
     }
 }

@@ -33,13 +33,13 @@ public final class Failovers implements FailoverPort {
     /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
     private static final Duration QUESTION = Duration.ofMillis(150);
 
-    private final HeldConnections lifelines;
+    private final HeldConnections held;
     private final Connections connections;
     private final FanOut fanOut;
     private final ValkeyCommands executor;
 
-    public Failovers(HeldConnections lifelines, Connections connections, FanOut fanOut, ValkeyCommands executor) {
-        this.lifelines = lifelines;
+    public Failovers(HeldConnections held, Connections connections, FanOut fanOut, ValkeyCommands executor) {
+        this.held = held;
         this.connections = connections;
         this.fanOut = fanOut;
         this.executor = executor;
@@ -47,7 +47,7 @@ public final class Failovers implements FailoverPort {
 
     @Override
     public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
-        lifelines.hold(cluster, servers, hungUp);
+        held.hold(cluster, servers, hungUp);
     }
 
     @Override

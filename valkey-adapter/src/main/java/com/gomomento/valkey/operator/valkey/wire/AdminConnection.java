@@ -51,8 +51,8 @@ public final class AdminConnection implements AutoCloseable {
         boolean waited = awaitTurn(limit);
         Duration rest =
                 waited ? Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()))) : limit;
-        try (ReplyBudget allowance = new ReplyBudget(commands, share.get(), rest)) {
-            List<Reply> replies = link.ask(commands, allowance, rest, charset);
+        try (ReplyBudget budget = new ReplyBudget(commands, share.get(), rest)) {
+            List<Reply> replies = link.ask(commands, budget, rest, charset);
             proven = true;
             return replies;
         } catch (NoAnswer e) {

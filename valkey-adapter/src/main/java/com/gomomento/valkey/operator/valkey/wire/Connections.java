@@ -27,19 +27,40 @@ public final class Connections implements AutoCloseable {
 
     private final Limits limits;
     private final LongSupplier nanoClock;
-    private final Map<Address, AdminConnection> open = new ConcurrentHashMap<>();
-    private final Map<ClusterKey, Set<String>> kept = new ConcurrentHashMap<>();
-    private final NamespaceShares shares = new NamespaceShares();
+    private final boolean glide;
+    private final Map<Address, AdminConnection> open;
+    private final Map<ClusterKey, Set<String>> kept;
+    private final NamespaceShares shares;
     private final Semaphore openings;
 
-    public Connections(Limits limits, LongSupplier nanoClock) {
+    /** Creates connections with GLIDE, whose library must be loaded then, or with plain sockets. */
+    public Connections(Limits limits, boolean glide, LongSupplier nanoClock) {
         this.limits = limits;
+        this.glide = glide;
         this.nanoClock = nanoClock;
+        this.open = new ConcurrentHashMap<>();
+        this.kept = new ConcurrentHashMap<>();
+        this.shares = new NamespaceShares();
         this.openings = new Semaphore(limits.openingsAtOnce());
     }
 
+    private Connections(Connections all) {
+        this.limits = all.limits;
+        this.glide = false;
+        this.nanoClock = all.nanoClock;
+        this.open = all.open;
+        this.kept = all.kept;
+        this.shares = all.shares;
+        this.openings = all.openings;
+    }
+
     /** The key of a connection. Lane 0 is for all commands; a key-by-key migration also uses the others. */
-    private record Address(String ip, int port, int lane) {}
+    private record Address(String ip, int port, int lane, boolean glide) {}
+
+    /** Returns a view that uses only plain sockets. They count against the same limits, and are closed with the others. */
+    public Connections sockets() {
+        return new Connections(this);
+    }
 
     /**
      * Returns the connection to a target, and opens one if needed.
@@ -52,13 +73,13 @@ public final class Connections implements AutoCloseable {
 
     /** Like {@link #to(Target)}. Each lane has its own connection. */
     public AdminConnection to(Target target, int lane) throws NoAnswer {
-        Address address = new Address(target.ip(), target.port(), lane);
+        Address address = new Address(target.ip(), target.port(), lane, glide);
         AdminConnection known = open.get(address);
         if (known != null && known.serves(target.password())) {
             known.touch(nanoClock.getAsLong());
             return known;
         }
-        AdminConnection fresh = connect(target, lane);
+        AdminConnection fresh = connect(target, glide);
         // Another thread may have connected in the meantime and may already use its connection.
         AdminConnection chosen = open.merge(
                 address,
@@ -71,9 +92,9 @@ public final class Connections implements AutoCloseable {
         return chosen;
     }
 
-    /** Opens a connection that nobody else uses. The caller closes it. */
+    /** Opens a plain socket that nobody else uses. The caller closes it. */
     public AdminConnection own(Target target) throws NoAnswer {
-        return connect(target, 0);
+        return connect(target, false);
     }
 
     private static AdminConnection replace(AdminConnection current, AdminConnection fresh) {
@@ -120,40 +141,43 @@ public final class Connections implements AutoCloseable {
         return new AdminConnection(link, target.password(), () -> share(target), nanoClock.getAsLong());
     }
 
-    private AdminConnection connect(Target target, int lane) throws NoAnswer {
+    private AdminConnection connect(Target target, boolean withGlide) throws NoAnswer {
         try (NamespaceShares.Loan _ =
                 share(target).take(Good.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
-            return adopt(
-                    target.tls().isPresent()
-                            ? SocketLink.withTls(target, share(target), limits.observe())
-                            : plain(target, lane),
-                    target);
+            SocketLink loggedIn = target.tls().isPresent()
+                    ? SocketLink.withTls(target, share(target), limits.observe())
+                    : plain(target);
+            return adopt(withGlide ? handToGlide(loggedIn, target) : loggedIn, target);
         }
     }
 
-    private Link plain(Target target, int lane) throws NoAnswer {
+    private SocketLink plain(Target target) throws NoAnswer {
         RespSocket socket = new RespSocket(target);
         try {
             Optional<Unreachable> refusal =
                     Identity.doubt(target, limits.knock()).or(() -> SocketProbe.knock(target, socket, limits.knock()));
             if (refusal.isPresent()) {
+                socket.close();
                 throw new NoAnswer(refusal.get());
             }
-            if (lane == 0) {
-                return new SocketLink(socket, target.password());
-            }
+            return new SocketLink(socket, target.password());
+        } catch (IOException e) {
+            socket.close();
+            throw NoAnswer.of(e);
+        }
+    }
+
+    private Link handToGlide(SocketLink loggedIn, Target target) throws NoAnswer {
+        try {
             takeTurn(openings);
             try {
-                return GlideLink.open(target, socket.channel());
+                return GlideLink.open(target, loggedIn.socket());
             } finally {
                 openings.release();
             }
         } catch (NoAnswer e) {
-            socket.close();
+            loggedIn.close();
             throw e;
-        } catch (IOException e) {
-            socket.close();
-            throw NoAnswer.of(e);
         }
     }
 

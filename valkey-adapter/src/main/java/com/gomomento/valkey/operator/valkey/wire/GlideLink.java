@@ -16,7 +16,6 @@ import glide.api.models.configuration.ServerCredentials;
 import glide.api.models.exceptions.GlideException;
 import glide.api.models.exceptions.TimeoutException;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,8 +67,8 @@ final class GlideLink implements Link {
         var _ = relay.ended().thenAccept(reason -> awaited.completeExceptionally(reason));
     }
 
-    /** Creates a client for a connection that is logged in. */
-    static GlideLink open(Target target, Socket loggedIn) throws NoAnswer {
+    /** Creates a client for a connection that is logged in, with or without TLS. {@link GlideLibrary} must be loaded. */
+    static GlideLink open(Target target, RespSocket loggedIn) throws NoAnswer {
         Relay relay;
         try {
             relay = new Relay(loggedIn);
@@ -85,7 +84,7 @@ final class GlideLink implements Link {
     }
 
     private static GlideLink open(Target target, Relay relay) throws NoAnswer {
-        GlideLibrary.await(Duration.ofMillis(CONNECT_MILLIS));
+
         GlideClientConfiguration configuration = GlideClientConfiguration.builder()
                 .address(NodeAddress.builder()
                         .host(relay.host())
@@ -121,21 +120,21 @@ final class GlideLink implements Link {
 
     /** Each round trip ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */
     @Override
-    public List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
+    public List<Reply> ask(List<List<String>> commands, ReplyBudget budget, Duration limit, Charset charset)
             throws NoAnswer {
         if (!greeted) {
             // GLIDE sends commands of its own when it connects. Their replies must not count as those to the caller's.
-            try (ReplyBudget greeting = allowance.forOther(PING)) {
+            try (ReplyBudget greeting = budget.forOther(PING)) {
                 exchange(PING, greeting, limit, charset);
             }
             greeted = true;
         }
-        return exchange(commands, allowance, limit, charset);
+        return exchange(commands, budget, limit, charset);
     }
 
-    private List<Reply> exchange(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
+    private List<Reply> exchange(List<List<String>> commands, ReplyBudget budget, Duration limit, Charset charset)
             throws NoAnswer {
-        relay.replies().chargeTo(allowance);
+        relay.replies().chargeTo(budget);
         Batch batch = new Batch(false).withBinaryOutput();
         commands.forEach(command -> batch.customCommand(command.stream()
                 .map(word -> GlideString.of(word.getBytes(charset)))

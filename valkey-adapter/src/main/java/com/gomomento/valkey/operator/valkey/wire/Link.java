@@ -11,13 +11,12 @@ interface Link extends AutoCloseable {
     /**
      * Sends all commands in one round trip.
      *
-     * @param allowance for the replies
+     * @param budget for the replies
      * @param limit for the round trip
      * @param charset of the commands and the replies
      * @return one reply for each command
      */
-    List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
-            throws NoAnswer;
+    List<Reply> ask(List<List<String>> commands, ReplyBudget budget, Duration limit, Charset charset) throws NoAnswer;
 
     /** False if the connection is known to have ended. */
     boolean isOpen();

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * The bytes that a server sends, as far as they are replies in version 2 of Valkey's protocol and within an {@link ReplyBudget}. A reply is
+ * The bytes that a server sends, as far as they are replies in version 2 of Valkey's protocol and within a {@link ReplyBudget}. A reply is
  * charged with the size that it announces, so one that is too large is refused before anybody has made room for it.
  */
 final class MeteredReplies extends InputStream {
@@ -17,7 +17,7 @@ final class MeteredReplies extends InputStream {
     private static final int MOST_DIGITS = 12;
 
     private final InputStream server;
-    private volatile Optional<ReplyBudget> allowance = Optional.empty();
+    private volatile Optional<ReplyBudget> budget = Optional.empty();
 
     /** How many values each open array still lacks. */
     private final long[] lacking = new long[DEEPEST];
@@ -38,9 +38,9 @@ final class MeteredReplies extends InputStream {
         this.server = server;
     }
 
-    /** Charges all bytes from now on to this allowance. */
+    /** Charges all bytes from now on to this budget. */
     void chargeTo(ReplyBudget next) {
-        allowance = Optional.of(next);
+        budget = Optional.of(next);
     }
 
     @Override
@@ -53,7 +53,7 @@ final class MeteredReplies extends InputStream {
     public int read(byte[] buffer, int from, int most) throws IOException {
         int count = server.read(buffer, from, most);
         for (int at = from; at < from + count; ) {
-            ReplyBudget account = allowance.orElseThrow(Resp::foreign);
+            ReplyBudget account = budget.orElseThrow(Resp::foreign);
             if (stringBytes > 0) {
                 int part = (int) Math.min(stringBytes, from + count - at);
                 at += part;

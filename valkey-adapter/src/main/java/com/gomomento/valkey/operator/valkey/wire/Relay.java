@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * Stands between one GLIDE client and one server, because GLIDE reads a reply of any size and reconnects by itself
  * (docs/adr/0029-replies-have-a-budget.md).
  *
- * <p>The relay gets a connection that is logged in already. GLIDE connects to it on the loopback address, and shows a random token in place
+ * <p>The relay gets a connection that is logged in already, and on which TLS has been verified. GLIDE connects to it on the loopback address, and shows a random token in place
  * of a password. The relay takes no second connection, so GLIDE never reaches another server.
  */
 final class Relay implements AutoCloseable {
@@ -25,7 +25,7 @@ final class Relay implements AutoCloseable {
     private static final int BUFFER_BYTES = 4096;
     private static final int LOGIN_MILLIS = 1000;
 
-    private final Socket server;
+    private final RespSocket server;
     private final MeteredReplies replies;
     private final ServerSocket door;
     private final String token = UUID.randomUUID().toString();
@@ -34,9 +34,9 @@ final class Relay implements AutoCloseable {
     private volatile boolean closed;
 
     /** Starts to wait for GLIDE. Closing the relay closes {@code server}, too. */
-    Relay(Socket server) throws IOException {
+    Relay(RespSocket server) throws IOException {
         this.server = server;
-        this.replies = new MeteredReplies(server.getInputStream());
+        this.replies = new MeteredReplies(server.channel().getInputStream());
         this.door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().name("valkey-relay").start(this::run);
     }
@@ -71,7 +71,7 @@ final class Relay implements AutoCloseable {
             }
             OutputStream toGlide = client.getOutputStream();
             InputStream commands = client.getInputStream();
-            OutputStream toServer = server.getOutputStream();
+            OutputStream toServer = server.channel().getOutputStream();
             toGlide.write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
             Thread.ofVirtual().name("valkey-relay").start(() -> pump(commands, toServer));
             pump(replies, toGlide);
@@ -111,7 +111,7 @@ final class Relay implements AutoCloseable {
 
     private void end(IOException reason) {
         ended.complete(reason);
-        Link.close(server);
+        server.close();
     }
 
     @Override

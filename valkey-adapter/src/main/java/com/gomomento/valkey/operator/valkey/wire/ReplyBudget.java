@@ -40,7 +40,7 @@ final class ReplyBudget implements AutoCloseable {
     private int replies;
     private long roomBytes = SMALL_BYTES;
 
-    /** Creates the allowance for the replies to these commands, which are due within {@code limit}. */
+    /** Creates the budget for the replies to these commands, which are due within {@code limit}. */
     ReplyBudget(List<List<String>> commands, NamespaceShares.Share share, Duration limit) {
         this.commands = commands;
         this.share = share;

@@ -19,9 +19,8 @@ import java.util.List;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The connection that the operator keeps to a server. It is not GLIDE's, because it must cost no more than a socket
- * (docs/adr/0045-one-socket-for-each-server.md). With TLS it also has to dial an address and verify a name, show a certificate, and reach a
- * server whose certificate has expired (docs/adr/0018-tls.md).
+ * A plain socket to a server. With TLS it dials an address and verifies a name, shows a certificate, and reaches a server whose
+ * certificate has expired (docs/adr/0018-tls.md).
  */
 public final class SocketLink implements Link {
     /** The usual observation fits, and so takes one read. */
@@ -48,10 +47,10 @@ public final class SocketLink implements Link {
         List<List<String>> introduction = socket.introduction();
         Deadline deadline = Deadline.after(limit.multipliedBy(2), socket::close);
         try (deadline;
-                ReplyBudget allowance = new ReplyBudget(introduction, share, limit)) {
+                ReplyBudget budget = new ReplyBudget(introduction, share, limit)) {
             socket.dial(limit);
             SocketLink link = new SocketLink(socket, target.password());
-            if (link.exchange(introduction, allowance, StandardCharsets.UTF_8).getFirst()
+            if (link.exchange(introduction, budget, StandardCharsets.UTF_8).getFirst()
                     instanceof Reply.Refusal(String words)) {
                 socket.close();
                 throw new NoAnswer(SocketProbe.complaint("-" + words), words);
@@ -76,6 +75,10 @@ public final class SocketLink implements Link {
         }
     }
 
+    RespSocket socket() {
+        return socket;
+    }
+
     /** Returns the certificates that the server showed, its own first. */
     public List<X509Certificate> certificates() throws IOException {
         return Arrays.stream(((SSLSocket) socket.channel()).getSession().getPeerCertificates())
@@ -84,21 +87,20 @@ public final class SocketLink implements Link {
     }
 
     @Override
-    public List<Reply> ask(List<List<String>> commands, ReplyBudget allowance, Duration limit, Charset charset)
+    public List<Reply> ask(List<List<String>> commands, ReplyBudget budget, Duration limit, Charset charset)
             throws NoAnswer {
         // Closing the socket ends every wait, for room to write and for an answer, however slowly the server sends.
         Deadline deadline = Deadline.after(limit, socket::close);
         try (deadline) {
-            return exchange(commands, allowance, charset);
+            return exchange(commands, budget, charset);
         } catch (IOException e) {
             close();
             throw deadline.hasPassed() ? NoAnswer.late(limit) : NoAnswer.of(e);
         }
     }
 
-    private List<Reply> exchange(List<List<String>> commands, ReplyBudget allowance, Charset charset)
-            throws IOException {
-        replies.chargeTo(allowance);
+    private List<Reply> exchange(List<List<String>> commands, ReplyBudget budget, Charset charset) throws IOException {
+        replies.chargeTo(budget);
         socket.channel().getOutputStream().write(Resp.encode(commands, charset));
         // Thousands of idle connections keep no buffer.
         InputStream answers = new BufferedInputStream(replies, BUFFER_BYTES);

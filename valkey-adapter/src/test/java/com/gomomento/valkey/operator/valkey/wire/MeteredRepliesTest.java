@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever bytes a server sends, the reader either refuses them or builds no more than the allowance from them. */
+/** Whatever bytes a server sends, the reader either refuses them or builds no more than the budget from them. */
 class MeteredRepliesTest {
 
     private static final List<String> LIST = List.of("ACL", "LIST");
@@ -43,19 +43,19 @@ class MeteredRepliesTest {
 
     private final NamespaceShares shares = new NamespaceShares();
 
-    private ReplyBudget allowance(String ip, Duration limit) {
+    private ReplyBudget budget(String ip, Duration limit) {
         return new ReplyBudget(List.of(List.of("PING"), LIST), shares.of(ip), limit);
     }
 
-    private static InputStream metered(String bytes, ReplyBudget allowance) {
+    private static InputStream metered(String bytes, ReplyBudget budget) {
         MeteredReplies replies = new MeteredReplies(new ByteArrayInputStream(bytes.getBytes(ISO_8859_1)));
-        replies.chargeTo(allowance);
+        replies.chargeTo(budget);
         return replies;
     }
 
     private void pass(String bytes) throws IOException {
-        try (ReplyBudget allowance = allowance("", LIMIT)) {
-            assertThat(new String(metered(bytes, allowance).readAllBytes(), ISO_8859_1))
+        try (ReplyBudget budget = budget("", LIMIT)) {
+            assertThat(new String(metered(bytes, budget).readAllBytes(), ISO_8859_1))
                     .isEqualTo(bytes);
         }
     }
@@ -74,14 +74,14 @@ class MeteredRepliesTest {
     void aLargeReplyThatNeverEndsDelaysOnlyItsOwnNamespace() throws IOException {
         shares.assign("loud", Set.of(), Set.of("a", "b"));
         shares.assign("quiet", Set.of(), Set.of("c"));
-        try (ReplyBudget endless = allowance("a", LIMIT);
-                ReplyBudget beside = allowance("b", Duration.ZERO);
-                ReplyBudget elsewhere = allowance("c", Duration.ZERO)) {
+        try (ReplyBudget endless = budget("a", LIMIT);
+                ReplyBudget beside = budget("b", Duration.ZERO);
+                ReplyBudget elsewhere = budget("c", Duration.ZERO)) {
             endless.charge(1 << 20, 1);
             assertThatThrownBy(() -> beside.charge(1 << 20, 1)).hasMessageContaining("other large replies");
             assertThatNoException().isThrownBy(() -> elsewhere.charge(1 << 20, 1));
         }
-        try (ReplyBudget later = allowance("b", Duration.ZERO)) {
+        try (ReplyBudget later = budget("b", Duration.ZERO)) {
             assertThatNoException().isThrownBy(() -> later.charge(1 << 20, 1));
         }
     }
@@ -91,8 +91,8 @@ class MeteredRepliesTest {
         for (int seed = 0; seed < 2000; seed++) {
             StringBuilder bytes = new StringBuilder();
             Reply written = draw(new Random(seed), 0, bytes);
-            try (ReplyBudget allowance = allowance("", LIMIT)) {
-                assertThat(Resp.read(metered(bytes.toString(), allowance), ISO_8859_1))
+            try (ReplyBudget budget = budget("", LIMIT)) {
+                assertThat(Resp.read(metered(bytes.toString(), budget), ISO_8859_1))
                         .as("seed %d", seed)
                         .isEqualTo(written);
             }
@@ -110,8 +110,8 @@ class MeteredRepliesTest {
                 int at = random.nextInt(bytes.length() + 1);
                 bytes.replace(at, at + random.nextInt(3), PIECES.get(random.nextInt(PIECES.size())));
             }
-            try (ReplyBudget allowance = allowance("", LIMIT)) {
-                assertThat(size(Resp.read(metered(bytes.toString(), allowance), ISO_8859_1)))
+            try (ReplyBudget budget = budget("", LIMIT)) {
+                assertThat(size(Resp.read(metered(bytes.toString(), budget), ISO_8859_1)))
                         .as("seed %d", seed)
                         .isLessThan(bytes.length());
             } catch (IOException e) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Which members a backup reads. Each forks for its snapshot, and so needs memory like the source of a full sync. */
 public final class BackupSources {
-    /** Nobody has planned a change around a backup of the schedule, and nobody may be there to delete it. */
+    /** How long a rolling update waits for a scheduled backup. No user planned the update around it, and none may be there to delete it. */
     private static final Duration WAIT_FOR_SCHEDULED = Duration.ofMinutes(15);
 
     private BackupSources() {}
@@ -67,7 +67,7 @@ public final class BackupSources {
         boolean asked = situation.spec().backup().isPresent()
                 && Filling.of(situation).isEmpty()
                 && situation.cluster().kubernetes().backups().current().isPresent()
-                // What the servers borrow for their snapshots may be the very room in a quota that the mover lacks.
+                // The extra memory that servers get for their snapshots may use up the quota that the mover needs.
                 && !situation.ledger().refusals().containsKey(BackupAction.Start.key(MoverUser.BACKUP));
         return asked
                 ? situation.shards().values().stream()

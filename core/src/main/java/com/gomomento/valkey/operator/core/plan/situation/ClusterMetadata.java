@@ -74,7 +74,7 @@ public final class ClusterMetadata {
         return ObjectView.noteOn(cluster);
     }
 
-    /** Returns the note that it should have, without the ancestry of its data. */
+    /** Returns the note that the ValkeyCluster should have, without the ancestry of its data. */
     public ClusterNote wantedNote(ObjectView view, boolean served) {
         return ClusterNote.of(cluster, view, served);
     }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the Kubernetes node that a cluster could not do without, and the one move that helps. */
+/** Finds a Kubernetes node whose loss would take the quorum or all pods of a shard, and the pod to move away from it. */
 public final class CrowdedNode {
 
     /** A move that found no room is tried again after this time, or when the Kubernetes nodes change. */
@@ -142,7 +142,7 @@ public final class CrowdedNode {
         return usable;
     }
 
-    /** Something overrules the affinity of pods, for example a webhook. Each further move would end in the same place. */
+    /** True if a pod runs on a Kubernetes node that its affinity excludes, for example because of a webhook. Further moves would end there, too. */
     private static boolean runsWhereItMustNot(Member member) {
         return member.machine().filter(member.avoids()::contains).isPresent();
     }

@@ -87,7 +87,7 @@ public final class DataHistory {
                 .reduce(ofNote, Ancestry::plus);
     }
 
-    /** The spec says what is restored only until the restore is over. After that, users may change or remove the field. */
+    /** Returns the ancestry from the first fill. {@code spec.bootstrap} is reliable only until the restore ends; users may change it afterwards. */
     private static Ancestry ofFirstFill(Fill fill, Ancestry noted, Ancestry asked) {
         if (fill.isUnfinished()) {
             return asked;
@@ -152,7 +152,7 @@ public final class DataHistory {
         return new Ancestry(List.of(), Optional.of(new Ancestry.Source(store, name, files, false, Optional.empty())));
     }
 
-    /** A cluster may be created again and again without a backup. The ancestors that have none make room first. */
+    /** Limits the number of ancestors, dropping first those without a backup. A cluster may be created again and again without one. */
     private static Ancestry shortened(Ancestry ancestry, BackupView view) {
         if (ancestry.ancestors().size() <= MOST_ANCESTORS) {
             return ancestry;

@@ -49,7 +49,7 @@ public final class Deaths {
         this.memoryKills = MemoryKills.of(cluster);
     }
 
-    /** Returns the nodes that were killed lately because they were out of memory. */
+    /** Returns the servers that were killed lately because they were out of memory. */
     public MemoryKills memoryKills() {
         return memoryKills;
     }

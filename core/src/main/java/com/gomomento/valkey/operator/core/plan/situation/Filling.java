@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.Optional;
 
-/** Answers what a restore or an import means for the other rules. Only a published fill counts, because servers are closed by it. */
+/** Answers what a restore or an import means for the other rules. A fill counts once it is in the status, which closes the servers. */
 public final class Filling {
     private Filling() {}
 

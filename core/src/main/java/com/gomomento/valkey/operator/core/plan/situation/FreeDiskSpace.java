@@ -99,7 +99,7 @@ public final class FreeDiskSpace {
         return capacity > 0 && bytes > capacity / 100 * USABLE_PERCENT;
     }
 
-    /** Returns 0 if it is unknown. */
+    /** Returns the capacity of a member's volume in bytes; 0 if it is unknown. */
     private static long capacity(Member member, Situation situation) {
         return situation
                 .cluster()

@@ -138,7 +138,7 @@ public final class FullSyncMemory {
                 .or(() -> member.outlivesPod() ? Optional.of(withoutPod(member, situation)) : Optional.empty());
     }
 
-    /** The spec may have grown since the pod was deleted. A lower {@code maxmemory} than the spec's shows that, and by how much. */
+    /** Estimates the limits of a server whose pod is gone. If its {@code maxmemory} is below the spec's, the spec has grown since by that ratio. */
     private static PodView.Limits withoutPod(Member member, Situation situation) {
         Resources wanted = situation.spec().server().resources();
         PodView.Limits ofSpec = ServerConfig.limits(wanted.cpu(), wanted.memory());

@@ -32,7 +32,7 @@ public final class InPlaceResize {
                         .or(() -> hasMore(pod, situation)));
     }
 
-    /** A server that has evicted keys or lost them keeps most of the memory, in holes between those that stay. */
+    /** Returns a refusal if the process stays too large after evictions. Fragmentation keeps most of the memory of the removed keys in use. */
     private static Optional<String> keepsMemory(Member member, PodView pod, Situation situation) {
         ClusterSpec spec = situation.inputs().templates().specOf(pod.shard());
         MemoryUse memory = member.answer().orElseThrow().memory();
@@ -42,7 +42,7 @@ public final class InPlaceResize {
                 : Optional.empty();
     }
 
-    /** The user has not asked for less memory, and a resize would take some away. A new pod may get more at admission again. */
+    /** Returns a refusal if a resize would take away memory that somebody else has added. A new pod may get that memory again at admission. */
     private static Optional<String> hasMore(PodView pod, Situation situation) {
         Resources wanted = wanted(pod, situation);
         return PodLimits.of(pod, wanted)

@@ -60,7 +60,7 @@ public final class MemoryFit {
                 .isPresent();
     }
 
-    /** The operator lowers a limit that a server has. It gives none to a server without one, unless the user sets it. */
+    /** True if the server will evict keys to fit. The operator lowers an existing {@code maxmemory}, but adds one only if the user sets it. */
     private static boolean willEvict(Member member, ClusterSpec spec) {
         return evicts(spec)
                 && (spec.server().directives().containsKey("maxmemory")

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that the kernel killed within the last 24 h because their containers were out of memory.
+ * The servers that the kernel killed within the last 24 h because their containers were out of memory.
  *
  * <p>A killed pod is deleted within seconds. From then on, only the condition {@code OutOfMemory} tells of it. So the condition's
  * message is also the memory: each step reads the kills from the published message, and writes them again.
@@ -34,7 +34,7 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
 
     private static final Duration TOLD_FOR = Duration.ofHours(24);
 
-    /** A node whose memory is too small may be killed every few minutes. */
+    /** The message lists at most this many kills, because a server with too little memory may be killed every few minutes. */
     private static final int MAX_TOLD = 10;
 
     private static final String BREAK = "; ";
@@ -43,7 +43,7 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
     private static final Pattern SENTENCE = Pattern.compile("\\w+\\s(\\S+)" + KILLED + "(\\S+Z)(?:: (.*))?");
 
     /**
-     * A killed node.
+     * A killed server.
      *
      * @param facts its limit, what its data used when last seen, and its maxmemory, as far as they are known
      */
@@ -116,14 +116,14 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
         return message(all);
     }
 
-    /** Returns the same for one node, or nothing if it was not killed. It continues a sentence about what its death has cost. */
+    /** Returns the message for one server, or "" if it was not killed. The text is appended to a sentence about the lost data. */
     public String causeAt(Optional<NodeName> node) {
         return cause(all.stream()
                 .filter(kill -> node.equals(Optional.of(kill.node())))
                 .toList());
     }
 
-    /** Returns the same for all nodes that were killed from this time on. */
+    /** Like {@link #causeAt}, for all servers that were killed from this time on. */
     public String causeSince(Instant time) {
         return cause(all.stream().filter(kill -> !kill.at().isBefore(time)).toList());
     }

@@ -59,7 +59,7 @@ public final class MissingMembers {
                 || (member.lost() && reachedByPeers(member) && hasVolumes(member.shard()));
     }
 
-    /** Asks the claims, because a pod that is gone tells of no volume. */
+    /** True if the shard has PersistentVolumeClaims. The pods can't tell that, because they may be gone. */
     private boolean hasVolumes(ShardId shard) {
         return cluster.volumes().own().stream()
                 .anyMatch(volume -> volume.shard().equals(shard));
@@ -86,7 +86,7 @@ public final class MissingMembers {
         return member.pod().isPresent() && !cluster.kubernetes().pods().containsKey(member.name());
     }
 
-    /** True if such a server has been silent for 3 s and its peers miss it, too. Then it has ended. */
+    /** True if a server whose pod is gone has been silent for 3 s and its peers can't reach it either. Then it has ended. */
     public boolean hasEndedWithoutPod(Member member) {
         return wasAskedWithoutPod(member)
                 && !(member.report() instanceof Reachable)

@@ -39,7 +39,7 @@ public final class OutsideClients {
                         .anyMatch(port -> announced.contains(port.toString()));
     }
 
-    /** The giver redirects its clients to the name that it has heard by gossip. */
+    /** True if the old server has learned the new one's hostname by gossip. It redirects its clients to that name. */
     private static boolean isKnownByName(Member taker, ClientObject.Service service, Member giver) {
         return giver.answer()
                 .orElseThrow()

@@ -44,7 +44,7 @@ public final class ResizeTries {
 
     private ResizeTries() {}
 
-    /** Returns why the kubelet does not give a pod the size in its spec, if it has said no or has had its time. */
+    /** Returns why the kubelet does not give a pod the size in its spec, if it has refused or has taken too long. */
     public static Optional<String> stuck(PodView pod, Situation situation) {
         return pod.sizing().filter(sizing -> !sizing.settled()).flatMap(sizing -> {
             boolean late = !waitsSince(pod, situation).plus(PATIENCE).isAfter(situation.now());

@@ -37,7 +37,7 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 .thenComparing(member -> isMovedAway(member, members))
                 .thenComparing(member -> !member.ownsSlots())
                 .thenComparing(member -> !member.live())
-                // In a shard without slots, the two would otherwise hand over to each other for ever.
+                // In a shard without slots, two members of a seat would otherwise hand over to each other for ever.
                 .thenComparing(member -> !isFollowed(member, members))
                 .thenComparing(member -> !member.inSync())
                 .thenComparing(Member::name);

@@ -215,7 +215,7 @@ public record Situation(
                 .isPresent();
     }
 
-    /** True if the cluster has been unsettled for 30 s, so that looking often is of no use. */
+    /** True if the cluster has been unsettled for 30 s, so that frequent polling is of no use. */
     public boolean isStuck() {
         return unsettledFor(SETTLING);
     }

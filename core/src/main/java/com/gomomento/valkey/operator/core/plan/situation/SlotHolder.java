@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a shard that takes part when slots are shared out.
+ * A shard, or a second primary in a shard, as a party to the distribution of slots.
  *
  * @param shard the shard
  * @param member the shard's lead, if it has one; or another member of the shard that owns slots beside the owner

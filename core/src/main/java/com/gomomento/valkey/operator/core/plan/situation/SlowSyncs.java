@@ -49,7 +49,7 @@ public final class SlowSyncs {
                 .filter(since -> !since.plus(patience(primary, situation)).isAfter(situation.now()));
     }
 
-    /** Returns how many times the full syncs of a primary have used up their time. It is empty while a replica needs one that has not failed. */
+    /** Returns by what factor a primary's full syncs are overdue. Empty while one of its replicas has a full sync that is not overdue yet. */
     public static Optional<Integer> overruns(Member primary, Situation situation) {
         List<Member> replicas = replicas(primary, situation).toList();
         if (replicas.stream()

@@ -132,7 +132,7 @@ public final class Succession {
         return situation.standing(id).filter(Member::live).isPresent();
     }
 
-    /** True if a replica holds most primaries healthy. Then they can elect it. */
+    /** True if a replica sees most primaries as healthy. Then they can elect it. */
     public static boolean reachesMajority(Member replica) {
         List<MemberBelief> voters = voters(replica);
         return 2 * voters.stream().filter(line -> line.health() == Health.OK).count() > voters.size();

@@ -9,13 +9,13 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How many keys change in a second, from what servers count between two looks. */
+/** How many keys change in a second, from what servers count between two observations. */
 public final class WriteRates {
 
     /** A shorter time says little, because clients send in bursts. */
     private static final Duration LEAST = Duration.ofSeconds(1);
 
-    /** After this time without a look, the last rate counts for nothing. */
+    /** After this time without an observation, the last rate counts for nothing. */
     private static final Duration FADES_IN = Duration.ofSeconds(10);
 
     private WriteRates() {}
@@ -25,7 +25,7 @@ public final class WriteRates {
         return writes(member, situation).perSecond();
     }
 
-    /** Returns what to remember for the next look. */
+    /** Returns what to remember for the next step. */
     public static SortedMap<NodeName, Writes> next(Situation situation) {
         SortedMap<NodeName, Writes> next = new TreeMap<>();
         situation.live().stream()

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * Gap: a server syncs or rewrites its append-only file at other times than it should.
  *
  * <p>Action: set its directives. While slots move or a mover fills its shard, it syncs each write: otherwise a power cut could lose a key
- * that the giver has deleted and the taker has not synced. A rewrite that the server has no memory for is put off, and ResizeRule makes room.
+ * that the source has deleted and the target has not synced. A rewrite that lacks memory is put off until ResizeRule has raised the limit.
  *
  * <p>Evidence: what the server reports. It begins to sync each write only if its volume has room.
  *
@@ -49,7 +49,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
                     .removeIf(entry -> entry.getValue().equals(told.getOrDefault(entry.getKey(), entry.getValue())));
             wanted.keySet().removeAll(situation.spec().server().directives().keySet());
             if (member.appendOnlyFile().isEmpty() && situation.spec().storage().isPresent() && isSettled(member)) {
-                // Somebody has turned it off by hand, and the volume grows older without a sign.
+                // Somebody has turned appendonly off by hand, so the data on the volume goes stale unnoticed.
                 wanted.put("appendonly", "yes");
             }
             if (!wanted.isEmpty()) {
@@ -58,7 +58,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
         }
     }
 
-    /** A server that syncs each write exits on the first that fails, where another only refuses writes. So it needs room to begin with that. */
+    /** With {@code appendfsync always}, a failed write ends the server instead of only stopping writes. So that setting needs free disk space. */
     private static Storage.Fsync fsync(Member member, boolean moves, Situation situation, Draft draft) {
         Optional<String> lack = FreeDiskSpace.obstacle(member, 0, situation);
         boolean begun = Filling.closes(member, situation)
@@ -68,7 +68,7 @@ public final class AppendOnlyFileRule implements Rule.Repair {
             // RebalanceRule says why it begins no move with this shard.
             return moves && lack.isEmpty() ? Storage.Fsync.ALWAYS : Storage.Fsync.EVERY_SECOND;
         }
-        // Open slots keep a rolling update from bringing larger volumes, so only a disk that fails holds them up.
+        // No rolling update can bring larger volumes while slots are open, so only a failing disk delays their move.
         if (lack.isEmpty() || member.syncsEachWrite() || (begun && !FreeDiskSpace.isFailing(member, situation))) {
             return Storage.Fsync.ALWAYS;
         }
@@ -86,13 +86,13 @@ public final class AppendOnlyFileRule implements Rule.Repair {
         return situation.spec().storage().map(Storage::fsync).orElse(Storage.Fsync.EVERY_SECOND);
     }
 
-    /** Returns from which size the file is rewritten. If no operator opens the gate, half of the volume is the limit, because a full one is worse. */
+    /** Returns the file size from which a rewrite starts. A rewrite that is put off starts at half the volume, because a full volume is worse. */
     private static long rewriteFrom(Member member, SortedMap<String, String> told, Situation situation) {
         long usual = VolumeDirectives.USUAL_REWRITE_FROM;
         boolean closed = !told.getOrDefault(VolumeDirectives.REWRITE_FROM, "").equals(Long.toString(usual));
         long needed = FullSyncMemory.neededForRewrite(member, situation);
-        // Without a rewrite that waits, the gate opens only with memory to spare. Otherwise it would follow every
-        // change of the load.
+        // If no rewrite is due, the usual threshold comes back only when there is memory to spare. Otherwise the
+        // threshold would follow every change of the load.
         boolean putOff = FullSyncMemory.lacks(
                 closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
                 member,

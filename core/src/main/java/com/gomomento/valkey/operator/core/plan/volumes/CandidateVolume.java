@@ -18,7 +18,7 @@ import java.util.Optional;
  * A volume from which a shard could start.
  *
  * @param reading what its files say, if they were read after its last server had ended
- * @param position where that server stood: by its own files if they say so, and otherwise as the operator last saw it
+ * @param position that server's role, epoch and slots: from its own files if they have them, and otherwise as the operator last saw them
  */
 record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Position> position) {
 
@@ -42,7 +42,7 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         return new CandidateVolume(volume, reading, position);
     }
 
-    /** Returns how much data it has; empty if it was not read. The first primary of a shard to which nobody has written has all of it. */
+    /** Returns how complete the data is; empty if the volume was not read. The empty volume of a primary that never had a write is complete. */
     Optional<Reading.State> state() {
         return reading.map(Reading::state)
                 .map(state -> state == Reading.State.BLANK

@@ -53,7 +53,7 @@ public final class InheritanceRule implements Rule.Repair {
                 .filter(left::contains)
                 .toList();
         if (!mounted.isEmpty()) {
-            // Only these tell whose volumes the others are, so they come last.
+            // Only the mounted volumes show which cluster left the others, so they are taken over last.
             List<Volume> others = left.stream()
                     .filter(volume -> !mounted.contains(volume)
                             && formerCluster(volume).equals(formerCluster(mounted.getFirst())))
@@ -71,8 +71,8 @@ public final class InheritanceRule implements Rule.Repair {
             return;
         }
         draft.volumes().inherit();
-        // A cluster may have been deleted while it took over volumes. Only the ones that it got tell of that, so they
-        // come last.
+        // A cluster may have been deleted while it took over volumes. Only the volumes that it had taken over record
+        // that, so they are taken over last.
         Set<String> succeeded = succeeded(left);
         List<Volume> passedOver = left.stream()
                 .filter(volume -> succeeded.contains(formerCluster(volume)))
@@ -91,7 +91,7 @@ public final class InheritanceRule implements Rule.Repair {
                 .collect(Collectors.toSet());
     }
 
-    /** The volumes are all that is left of a deleted cluster, so they tell the next one which backups hold their data. */
+    /** Writes the ancestry on each volume. Only volumes outlive a deleted cluster, so the next cluster learns from them which backups apply. */
     private static void noteAncestry(Situation situation, Draft draft) {
         List<Volume> own = situation.cluster().volumes().own();
         if (!own.isEmpty() && !Filling.isNew(situation)) {

@@ -69,7 +69,7 @@ final class LastPod {
                 .orElse(Map.of());
     }
 
-    /** A pod on an old volume may have the wider placement of {@link StartPlacement}, which must not grow with each start. */
+    /** Returns the placement to record; none for a pod with the wider one of {@link StartPlacement}, which would grow with each start. */
     private static Optional<String> placementText(Member member, Situation situation) {
         if (situation.inputs().hasCurrentTemplate(member)) {
             return Optional.of(PlacementNote.text(situation.spec().placement()));
@@ -152,7 +152,7 @@ final class LastPod {
                 .map(Credentials::operator);
     }
 
-    /** The note names an image. Without a seal, the right to annotate a claim would be enough to have any image run. */
+    /** Returns a hash of the note and the password. The note names an image, so without it anybody who may annotate a claim could run any image. */
     private static String seal(String text, SecretText password, Situation situation) {
         return Fingerprint.of(text, situation.metadata().uid(), password.reveal())
                 .hex();

@@ -68,7 +68,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                 .isPresent();
     }
 
-    /** Returns the end of a sentence about a start, if starts keep ending at a command. A change of the spec may mend that, so it comes first. */
+    /** Returns advice for the message if starts keep failing at a command. It first suggests a change of the spec, which may fix the load. */
     String words() {
         return situation.deaths().crashing(volume.shard()).isPresent()
                         && hasFailedAtACommand()
@@ -83,7 +83,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
         return SkippedVolumes.offer(price, situation.metadata().key(), ACCEPT, volume.name());
     }
 
-    /** True if the server has skipped commands without the user's word, as one that an earlier release has started does. */
+    /** True if the server has skipped commands without the user's consent, as a server that an earlier release has started does. */
     boolean hasSkippedUnasked(Reachable server) {
         return skipped(server) > 0 && !isAccepted(volume, situation);
     }
@@ -137,7 +137,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                 .orElse(0L);
     }
 
-    /** A running cluster whose servers may evict any key does so whenever it shrinks. That is no reason to keep it down. */
+    /** True if the server would evict keys at once. An {@code allkeys} cluster does so whenever it shrinks, so only a deleted one's volume counts. */
     private boolean wouldEvict(Member member, Reachable server) {
         ClusterSpec spec = situation.spec().resolved().withDirectives(users(member));
         long room = room(member, server);

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Notes each move on the giver's claim before it begins. Servers don't sync each change of {@code nodes.conf}, so a power cut can leave
- * it empty on both ends. Without the note, the giver would then start with slots that have moved, and the taker would drop their keys.
+ * Records each slot move on the source's PersistentVolumeClaim before it begins. Servers don't sync each change of {@code nodes.conf}, so a power cut
+ * can empty it on both ends. Without the note, the source would start with slots that have moved, and the target would drop their keys.
  */
 final class NotedMoves {
 
@@ -37,7 +37,7 @@ final class NotedMoves {
         return draft.resharding().slotsLeft().isPresent() || situation.slotsMove() ? Optional.empty() : Optional.of("");
     }
 
-    /** Returns the slots that a shard may have been giving away, if the files of neither end tell. */
+    /** Returns the slots that may have been moving out of a shard, if neither source nor target has a {@code nodes.conf} that says so. */
     static List<OpenSlot> leaving(Outage giver, List<Outage> outages) {
         if (isTold(giver)) {
             return List.of();

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * A shard that has volumes and no live copy.
  *
  * @param candidates its volumes that may have data, also those that the user skips
- * @param own the candidates that are no {@link StrayVolumes}
+ * @param own the candidates without the {@link StrayVolumes}
  * @param starting the member that has been put on one of them, and has not joined the cluster yet
  * @param best the volume with the newest data, among those that were read and are not skipped
  */
@@ -46,7 +46,7 @@ record Outage(
 
     /** Returns the shards that may have slots or keys which no live server has, in the order of their ids. */
     static List<Outage> all(Situation situation, SkippedVolumes skips) {
-        // The taker of a move has keys of slots that it does not own yet.
+        // The target of a move has keys of slots that it does not own yet.
         boolean whole = situation.missing().servedInAll().equals(SlotSet.ALL)
                 && situation.cluster().moving().stream().allMatch(id -> Succession.isLive(id, situation));
         if (whole || !situation.formed()) {
@@ -100,7 +100,7 @@ record Outage(
 
     private static boolean mayHaveData(Volume volume, Situation situation) {
         boolean heardOf = VolumeNotes.position(volume).isPresent();
-        // A member that is up, or is on its way for the first time, answers for its volume.
+        // The volume of a member that is live, or starts for the first time, is no candidate for a recovery.
         boolean ofNewMember = situation
                 .cluster()
                 .volumes()
@@ -125,7 +125,7 @@ record Outage(
                                 || (member.start().isPresent() && !isStarting(member, situation)));
     }
 
-    /** Peers keep their links for seconds after a pod was deleted. One that they know to be empty must not interrupt a recovery. */
+    /** True if peers still reach a member that may have data. Links outlast a deleted pod by seconds, so a pod known to be empty does not count. */
     private static boolean mayServeUnseen(Member member, Situation situation) {
         return situation.missing().reachedByPeers(member) && !(member.lost() && isKnownToBeEmpty(member, situation));
     }
@@ -219,7 +219,7 @@ record Outage(
                 .isPresent();
     }
 
-    /** Returns the newest place of its primary that any volume tells of, whether or not a server can start on that volume. */
+    /** Returns the newest role, epoch and slots of the shard's primary that any volume records, even a volume on which no server can start. */
     Optional<Position> lastPosition() {
         return starting.flatMap(Member::start)
                 .map(Start::position)

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells whether a volume that can't be read may have newer data than the best one that was read. It has if its server was promoted in the
- * last moments, and the old primary never heard of it. Somebody else then has: the operator notes it on the volume before it promotes a
+ * Tells whether a volume that can't be read may have newer data than the best one that was read. That happens if its server was promoted just
+ * before the outage, unknown to the old primary. A promotion leaves other traces: the operator notes it on the volume before it promotes a
  * replica, and most primaries write an election's epoch to their disks before they vote.
  */
 final class PossiblePromotions {

@@ -29,7 +29,7 @@ final class PrimaryEndpointSlice {
                 .flatMap(ClientObject.EndpointSlice::term);
     }
 
-    /** Returns where a volume's server stood, if its note says otherwise and is behind the EndpointSlice. */
+    /** Returns the role and term of a volume's server by the EndpointSlice, if the volume's note differs and is not newer. */
     static Optional<Position> correction(Volume volume, Situation situation) {
         Optional<Position> noted = VolumeNotes.position(volume);
         return term(situation)

@@ -37,7 +37,7 @@ import java.util.Set;
  */
 public final class RecoveryRule implements Rule.Repair {
 
-    /** Shards that are down together are decided together, because each may know of slots or elections that another does not. */
+    /** How long a shard waits for the readings of other shards that are down. Their volumes may know of slots or elections that its own do not. */
     private static final Duration TOGETHER = Duration.ofSeconds(15);
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -101,7 +101,7 @@ public final class RecoveryRule implements Rule.Repair {
                         .isPresent();
     }
 
-    /** A takeover goes ahead even if its note can't be written. So a reading that is on its way counts also beside a primary's volume. */
+    /** True if this reading is worth a wait. A takeover may lack its note, so a reading under way counts even if a primary's volume was read. */
     private static boolean isWorthAWait(CandidateVolume unread, Outage outage, Situation situation) {
         return outage.best().filter(CandidateVolume::isOfPrimary).isEmpty()
                 || (!unread.isSuperseded() && VolumeReaders.isOnItsWay(unread.volume(), situation));
@@ -140,7 +140,7 @@ public final class RecoveryRule implements Rule.Repair {
                 best.nodes()
                         .ifPresent(nodes -> draft.volumes()
                                 .note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position())));
-                // The new note of its position no longer tells that.
+                // The new position note no longer shows that the server was promoted unseen.
                 if (best.nodes().isPresent() && UnseenPromotions.wasPromotedUnseen(best)) {
                     draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
                 }
@@ -183,7 +183,7 @@ public final class RecoveryRule implements Rule.Repair {
         if (obstacle.isPresent()) {
             return;
         }
-        // An earlier try may have ended after the ValkeyNode.
+        // An earlier try may have created the ValkeyNode and not the pod.
         KubernetesAction.CreateMember member = shard.standing().stream()
                 .filter(one -> one.vitality() == Member.Vitality.PLANNED)
                 .findFirst()

@@ -34,7 +34,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, D
                 inTheWay.stream().findFirst().map(member -> down() + "; removing pod " + member.name() + " first"));
     }
 
-    /** A replica that has never got the data keeps the dead primary's place taken. A pod on a skipped volume is given up with it. */
+    /** True if a pod must go before the start: a replica of the dead primary whose data is not needed, or a pod on a skipped volume. */
     private boolean isInTheWay(Member member) {
         return member.live()
                 ? member.follows()

@@ -33,7 +33,7 @@ final class Rejoin {
                     .findFirst()
                     .flatMap(Outage::starting);
             for (Member member : shard.standing()) {
-                // A server that was let go a moment ago may not have answered since.
+                // A server that was just allowed to join may not have answered since.
                 boolean held = member.report() instanceof Reachable || member.blocked();
                 if (held
                         && Outage.isStarting(member, situation)

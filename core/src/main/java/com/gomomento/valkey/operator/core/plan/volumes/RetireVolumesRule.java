@@ -108,7 +108,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
     }
 
-    /** True if the shard is to have a second copy on a disk, and has none. A pod that can't start may be waiting for the room of the old volume. */
+    /** True if the shard lacks its second copy on a disk. False while a pod can't start, because it may need the storage of the old volume. */
     private static boolean needsSpare(Shard shard, Situation situation) {
         return shard.wanted()
                 && shard.owner().isPresent()

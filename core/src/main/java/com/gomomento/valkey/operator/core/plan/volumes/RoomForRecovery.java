@@ -30,21 +30,21 @@ import java.util.stream.Stream;
  */
 final class RoomForRecovery {
 
-    /** On a volume: the UID of the pod that has last made room for it, when, in seconds since 1970, and how many pods have in a row. */
+    /** On a volume: the UID of the last pod that was deleted for its sake, the time in seconds since 1970, and the number of such pods in a row. */
     static final String MADE = Markers.PREFIX + "room-made";
 
-    /** The scheduler and the operator try again within 10 s. So a refusal that outlasts this time is no old news. */
+    /** The scheduler and the operator try again within 10 s. So a refusal that outlasts this time is still current. */
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     /** The room that was made is kept free for this long. */
     private static final Duration KEPT_FREE = Duration.ofMinutes(2);
 
-    /** If the room of so many pods has not helped, the cause is another, and other shards keep their replicas for {@link #PAUSE}. */
+    /** If deleting this many pods has not helped, the cause lies elsewhere, and other shards keep their replicas for {@link #PAUSE}. */
     private static final int MOST_IN_A_ROW = 3;
 
     private static final Duration PAUSE = Duration.ofMinutes(15);
 
-    /** So many refusals in a row take 7 s. */
+    /** A quota counts as full after this many refusals in a row, which take 7 s. */
     private static final int REFUSALS = 4;
 
     /** How the scheduler says that other pods are in the way. */
@@ -121,8 +121,8 @@ final class RoomForRecovery {
                 .flatMap(outage -> lacks(outage, skips, promotions))
                 .toList();
         List<Member> empty = down.stream()
-                // A new replica would have to be spread over zones beside the primary, so an earlier pod goes in any
-                // case.
+                // Once the primary's pod exists, an earlier pod without data goes even if no room is lacking, because a
+                // new replica has to be spread over the zones relative to that primary.
                 .filter(outage -> !lacks.isEmpty() || outage.starting().isPresent())
                 .flatMap(outage -> outage.members().stream())
                 .filter(member -> hasPod(member) && member.start().isEmpty() && (member.live() || member.blocked()))
@@ -232,7 +232,7 @@ final class RoomForRecovery {
                                 member -> -situation.shardOf(member).live().size()));
     }
 
-    /** The scheduler's words are about all Kubernetes nodes together, so a taint may be the real cause on this one. */
+    /** True if this pod's Kubernetes node accepts new pods. The scheduler's message covers all nodes, so a taint may be the real cause here. */
     private boolean takesNewPods(Member tenant) {
         PodView pod = tenant.pod().orElseThrow();
         return situation
@@ -245,7 +245,7 @@ final class RoomForRecovery {
                 .isEmpty();
     }
 
-    /** A shard that is down may cost the cluster its quorum, so this asks the member's primary and not the views of all. */
+    /** True if the member can go without loss. It checks the member's primary, not all views, because the outage may have cost the quorum. */
     private boolean isSpare(Member member) {
         if (member.ownsSlots()
                 || Removal.hasSlots(member, situation)

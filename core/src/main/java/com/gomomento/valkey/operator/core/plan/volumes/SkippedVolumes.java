@@ -76,7 +76,7 @@ final class SkippedVolumes {
                 .filter(other -> other.equals(volume) || isNamed(other))
                 .map(Volume::name)
                 .collect(Collectors.joining(","));
-        // Only a changed value counts as a new wish.
+        // Only a changed value counts as a new request to skip.
         return offer(price, cluster, ANNOTATION, next + (next.equals(value) ? "," : ""));
     }
 

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 final class StartSlots {
 
     /**
-     * A shard's say on slots.
+     * The slots that one shard claims.
      *
      * @param lastPrimary true if the position is from the files of the shard's last primary
      */
@@ -140,7 +140,7 @@ final class StartSlots {
                 .map(owner -> owner.position().slots())
                 .toList());
         Collection<OpenSlot> marks = marks(best, others);
-        // The giver has let go of these, and the taker had not written down that they are its own.
+        // The source has given these slots up, and the target had not yet saved that it owns them.
         SlotSet arrived = SlotSet.union(marks.stream()
                         .filter(open -> !open.outgoing())
                         .map(open -> SlotSet.of(open.slot()))
@@ -176,7 +176,7 @@ final class StartSlots {
                 fill.filter(work -> work.closes(shard)).isPresent()));
     }
 
-    /** A new replica may have its primary's data before it has heard of that primary's slots. Then other volumes of the shard tell. */
+    /** Returns the volume's slots. A new replica may have the data before it learns the slots, so the shard's other volumes then supply them. */
     private SlotSet slotsOf(CandidateVolume best) {
         if (best.led() || !best.slots().isEmpty()) {
             return best.slots();

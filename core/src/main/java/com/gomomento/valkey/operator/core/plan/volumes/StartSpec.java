@@ -102,7 +102,7 @@ record StartSpec(Volume volume, Situation situation) {
                 && !isOlder(Instant.ofEpochSecond(Long.parseLong(words[1])), RETRY);
     }
 
-    /** Notes on the volume that the spec's pod was refused, can't start or has ended, or that the other kind of pod has ended, too. */
+    /** Records on the volume that the spec's pod was refused, can't start or has ended. Clears that record if the fallback pod has ended, too. */
     void noteFailure(Outage outage, Draft draft) {
         if (earlier().isEmpty()) {
             return;

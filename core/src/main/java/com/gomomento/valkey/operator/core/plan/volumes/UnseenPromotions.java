@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>A power cut has left its {@code nodes.conf} unreadable. It may empty every such file, so an unreadable one alone proves nothing.
- *   <li>The replica was elected and has ended behind a cut. The operator has seen only the old primary, and has raised its epoch or noted
+ *   <li>The replica was elected and has ended behind a network partition. The operator has seen only the old primary, and has raised its epoch or noted
  *       the volume as superseded.
  * </ol>
  */
@@ -27,7 +27,7 @@ final class UnseenPromotions {
     /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
     static CandidateVolume orElse(
             CandidateVolume best, List<CandidateVolume> candidates, SkippedVolumes skips, Situation situation) {
-        // The EndpointSlice knows better, unless it has gone with an earlier cluster.
+        // The EndpointSlice names the last primary reliably, unless it was deleted with an earlier cluster.
         if (situation.spec().isStandalone()
                 && PrimaryEndpointSlice.term(situation).isPresent()) {
             return best;
@@ -47,7 +47,7 @@ final class UnseenPromotions {
                 && (mayBeHeir(other.volume()) || wasDemotedUnseen(best) || electionHasNoKnownWinner(situation));
     }
 
-    /** A takeover does not wait for its note. If the operator has never been able to annotate a claim, a missing note says nothing. */
+    /** True if the volume is marked for a promotion, or has no position note. A takeover goes ahead even if the claim can't be annotated. */
     private static boolean mayBeHeir(Volume volume) {
         return VolumeNotes.standing(volume) == VolumeNotes.Standing.HEIR
                 || VolumeNotes.position(volume).isEmpty();
@@ -61,7 +61,7 @@ final class UnseenPromotions {
                         .isPresent();
     }
 
-    /** A superseded volume with a lower epoch is of a side that was given up. The old primary may have served again since. */
+    /** True if {@code other} won an election against {@code best}. A superseded volume with a lower epoch did not: its partition was given up. */
     private static boolean hasOutvoted(CandidateVolume other, CandidateVolume best) {
         if (!other.led() || !best.isOfPrimary() || !other.slots().equals(best.slots())) {
             return false;

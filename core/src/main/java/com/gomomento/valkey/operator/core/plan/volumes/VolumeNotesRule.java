@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /**
  * Gap: the annotations of a volume, or its owner, are out of date.
  *
- * <p>Action: write them. They say where its server stood, for the day on which the volume can't be read. With {@code whenDeleted: Retain},
+ * <p>Action: write them. They say which role, epoch and slots its server had, in case the volume can't be read. With {@code whenDeleted: Retain},
  * the cluster owns a volume only until clients can have written to it.
  *
  * <p>Evidence: what its server says about itself, or else the {@link PrimaryEndpointSlice}.
@@ -118,7 +118,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         }
     }
 
-    /** Returns where a live member stands. One that neither leads nor follows counts as a replica of nobody. */
+    /** Returns the role, epoch and slots of a live member. A member that is neither lead nor replica counts as a replica without a primary. */
     static Position position(Member member, boolean leads) {
         Optional<MemberBelief> primary = member.follows().isPresent()
                 ? member.follows().flatMap(member.answer().orElseThrow().view()::of)

@@ -69,7 +69,7 @@ public final class BudgetRule implements Rule.Repair {
                         .isPresent();
     }
 
-    /** True if the operator empties a Kubernetes node by itself. If it can't, an eviction is the second best way. */
+    /** True if the operator itself is moving pods off a Kubernetes node. If it can't do so, the budget allows evictions instead. */
     private static boolean isMovingAway(Situation situation, Draft draft) {
         return situation.live().stream()
                         .anyMatch(member -> situation.inputs().notice(member).isPresent())

@@ -64,7 +64,7 @@ public final class LeftoverRule implements Rule.Repair {
         };
     }
 
-    /** Somebody may have removed the owner of a pod to keep it, so only copies go. */
+    /** True if a leftover pod may be deleted. Only copies are, because somebody may have removed a pod's owner reference to keep that pod. */
     private static boolean isUseless(Leftover.Pod pod) {
         return switch (pod.phase()) {
             case RECEIVING_FILES -> false;

@@ -30,8 +30,8 @@ public final class OutdatedPendingPodRule implements Rule.Repair {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /**
-     * Each operator finds out for itself that a new spec can't run, and then goes back to the previous one. If a pod went before the other
-     * had seen it fail, they would replace each other's pods for ever.
+     * Each operator finds out for itself that a new spec can't run, and then goes back to the previous spec. If one operator deleted a pod
+     * before the other had seen it fail, they would replace each other's pods for ever.
      */
     private static final Duration SEEN_BY_ALL = Duration.ofSeconds(3);
 

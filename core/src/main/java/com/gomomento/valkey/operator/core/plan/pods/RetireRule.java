@@ -189,7 +189,7 @@ public final class RetireRule implements Rule.Repair {
                 });
     }
 
-    /** An outdated successor never gets the module. It is no worse than the old member, and is replaced in its turn. */
+    /** True if an outdated successor lacks only modules that the old member lacks, too. It is then no worse, and is itself replaced later. */
     private static boolean lackTheSameModules(Member old, Member successor, Member owner, Situation situation) {
         return !situation.inputs().isUpToDate(successor)
                 && !ModuleFit.lacking(old, owner).isEmpty()

@@ -9,7 +9,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 
-/** Gives the quota of a stalled replacement to the mover that brings lost slots back. RollRule begins none while a mover is needed. */
+/** Deletes a successor pod that can't start, so that a refill's mover fits into the quota. RollRule creates none while a mover is needed. */
 final class RoomForRefill {
 
     private RoomForRefill() {}

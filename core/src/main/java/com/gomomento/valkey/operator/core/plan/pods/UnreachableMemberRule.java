@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 public final class UnreachableMemberRule implements Rule.Repair {
 
-    /** A pause of the operator's network or of a busy node is over by then. */
+    /** A short outage of the operator's network, or a pause of a busy server, is over after this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /**

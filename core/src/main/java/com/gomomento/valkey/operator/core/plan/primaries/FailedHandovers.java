@@ -32,12 +32,12 @@ public final class FailedHandovers {
     /** The longest pause between two tries. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
-    /** An earlier failure belongs to another change. */
+    /** Failures older than this are forgotten, because they belong to an earlier change. */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     private static final int MOST_TRIES = 5;
 
-    /** With less than this, a replica has all data at once when its primary pauses. */
+    /** Below this write rate, a replica catches up at once when its primary pauses writes. */
     private static final long QUIET_BYTES_PER_SECOND = 64 << 10;
 
     public static final Memory<NodeId, Failures> FAILURES = Memory.preventingRest("failed planned failovers");

@@ -60,7 +60,7 @@ public final class FenceRule implements Rule.Repair {
         }
     }
 
-    /** Kubernetes notices a lost Kubernetes node, and a process that hangs, within a minute. After that, only a person can tell more. */
+    /** Asks the user to act after a minute. By then Kubernetes would have noticed a lost Kubernetes node or a process that hangs. */
     private static void tellIfStuck(Member primary, Situation situation, Draft draft) {
         if (situation.missing().silentSince(primary).plus(NOTICING).isBefore(situation.now())) {
             draft.because(

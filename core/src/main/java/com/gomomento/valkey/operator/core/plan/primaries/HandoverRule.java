@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public final class HandoverRule implements Rule.Change {
 
-    /** A planned failover takes some milliseconds, so the loop looks often. */
+    /** A planned failover takes some milliseconds, so the loop polls often. */
     public static final Duration POLL = Duration.ofMillis(50);
 
     @Override
@@ -65,7 +65,7 @@ public final class HandoverRule implements Rule.Change {
                 && !situation.spec().isStandalone();
     }
 
-    /** An early handover is optional, so it waits even for a replica that may never be in sync. */
+    /** True if no slots move, no failover runs and all replicas are in sync. An early failover is optional, so it may wait for that for ever. */
     private static boolean isCalm(Situation situation, Draft draft) {
         return !draft.movesSlots()
                 && !Succession.underWay(situation)

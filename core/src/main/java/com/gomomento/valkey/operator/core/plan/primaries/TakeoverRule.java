@@ -32,7 +32,7 @@ import java.util.Optional;
  *
  * <p>Evidence: Kubernetes says that the primary has ended. Other primaries count as alive if they only don't answer the operator.
  * The replica has a whole copy. Silent siblings that may have more get 10 s, and as long as they are Ready if the
- * replica is cut off from them, too. If the lost primaries may have elected a replica beyond a cut, this side gets higher epochs first.
+ * replica is cut off from them, too. If the lost primaries may have elected a replica behind a network partition, epochs are raised first.
  *
  * <p>Guard: the replica still follows that primary, and has lost it.
  *
@@ -169,7 +169,7 @@ public final class TakeoverRule implements Rule.Repair {
         }
     }
 
-    /** True for a former primary that has never been in sync, beside a replica that was so until lately. */
+    /** True for a former primary that has never been in sync as a replica, if another replica was in sync until recently. */
     private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
         return !situation.spec().isStandalone()
                 && !member.wasInSync()

@@ -1,2 +1,2 @@
-/** Who leads each shard? These rules choose primaries and move them between Kubernetes nodes. */
+/** Rules that choose the primary of each shard, and move primaries between Kubernetes nodes. */
 package com.gomomento.valkey.operator.core.plan.primaries;

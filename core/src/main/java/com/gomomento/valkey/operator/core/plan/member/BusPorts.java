@@ -63,7 +63,7 @@ public final class BusPorts {
         return missed.containsKey(member.name());
     }
 
-    /** True if that has lasted too long for an introduction, or for the mark of an earlier failure, which servers keep for two time-outs. */
+    /** True if peers have lacked a link for longer than a CLUSTER MEET takes, or than an old failure flag lasts (two node timeouts). */
     public boolean isClosed(Member member) {
         Missed found = missed.get(member.name());
         return found != null
@@ -74,7 +74,7 @@ public final class BusPorts {
                         .isBefore(cluster.now());
     }
 
-    /** Returns the closed port that most peers miss. */
+    /** Returns the member with a closed bus port that the most peers can't reach. */
     public Optional<Missed> worst() {
         return missed.values().stream()
                 .filter(found -> isClosed(found.member()))

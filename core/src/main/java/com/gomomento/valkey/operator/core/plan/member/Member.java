@@ -372,7 +372,7 @@ public record Member(
                         .equals(always);
     }
 
-    /** Returns the member as its peers are told of it. It must be live: then its pod has an address. */
+    /** Returns the member's name, node id and address for commands to its peers. The member must be live, so that its pod has an address. */
     public ValkeyAction.Peer asPeer() {
         return new ValkeyAction.Peer(name(), liveId(), pod.flatMap(PodView::ip).orElseThrow());
     }

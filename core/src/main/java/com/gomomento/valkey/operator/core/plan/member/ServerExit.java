@@ -122,7 +122,7 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
                 VERSION.matcher(serversLines).results().findFirst().map(found -> ServerVersion.parse(found.group(1))));
     }
 
-    /** Returns the words with what is behind an exit code 0. If the image has another release than {@code said}, it returns only that. */
+    /** Returns the text for users, with an explanation of exit code 0. If the image's release is not {@code said}, it reports only that. */
     public String explained(ServerVersion said) {
         // A server checks a file that it can't load, and ends with the result of that check, which skips the data
         // of modules. Kubernetes keeps no last lines of a container that ended with 0.

@@ -95,7 +95,7 @@ public record View(Beliefs beliefs, List<Member> tellers) {
         return owners;
     }
 
-    /** Returns the node ids that most owners of slots hold failed. */
+    /** Returns the node ids that most owners of slots flag as failed. */
     public static Set<NodeId> failedForMost(List<View> views) {
         long serving = 0;
         SortedMap<NodeId, Long> convinced = new TreeMap<>();

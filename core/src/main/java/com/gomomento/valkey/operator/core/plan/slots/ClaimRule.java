@@ -44,7 +44,7 @@ public final class ClaimRule implements Rule.Repair {
      */
     private static final Duration USUAL_START = Duration.ofSeconds(10);
 
-    /** A node that was killed this long before all were missed may have been one of the last. */
+    /** Servers that were OOM-killed within this time before the loss of all pods are named as a possible cause. */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     /** Gossip has reached all nodes long before this time is over. */
@@ -98,7 +98,7 @@ public final class ClaimRule implements Rule.Repair {
                 && Filling.of(situation).filter(Fill::isBootstrapping).isEmpty()) {
             tellLoss(free, situation, draft);
             draft.fill().lose(free);
-            // Without a server nothing is assigned, and the message needs its room for why none runs.
+            // Without a live server nothing is assigned, and the status message should say why none runs.
             if (!situation.live().isEmpty()) {
                 draft.because(
                         Reason.Kind.UNSERVED,

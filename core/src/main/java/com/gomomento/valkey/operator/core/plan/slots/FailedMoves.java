@@ -37,10 +37,10 @@ public final class FailedMoves {
     /** The longest pause between two tries that are the same. */
     private static final Duration MAX_DELAY_OF_SAME = Duration.ofMinutes(30);
 
-    /** This many failures in a row don't pass by themselves. */
+    /** After this many failures in a row, the cause is taken to be permanent. */
     static final int NO_ACCIDENT = 3;
 
-    /** An earlier failure belongs to another change. */
+    /** Failures older than this are forgotten, because they belong to an earlier change. */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     public static final Memory<Ends, Ledger.Setback> FAILURES = Memory.preventingRest("failed slot moves");

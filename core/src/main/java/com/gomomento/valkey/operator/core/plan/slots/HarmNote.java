@@ -40,7 +40,7 @@ record HarmNote(Instant retryAt, int count, MoveLimits limits, String sentence) 
                 + limits.memoryBytes() + ",timeout=" + timeout(limits) + ": " + sentence;
     }
 
-    /** True unless the pods have got more CPU, memory or time since. Then another try is not the same step. */
+    /** True unless the pods have got more CPU, memory or a longer node timeout since. With those, another try may succeed. */
     boolean holdsFor(MoveLimits now) {
         return now.cpuMillis() <= limits.cpuMillis()
                 && (limits.memoryBytes() == 0 || (now.memoryBytes() != 0 && now.memoryBytes() <= limits.memoryBytes()))

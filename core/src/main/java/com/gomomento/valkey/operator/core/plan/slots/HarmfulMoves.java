@@ -40,7 +40,7 @@ final class HarmfulMoves {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(30);
 
-    /** An earlier harm belongs to another change. */
+    /** A harmful move older than this no longer lengthens the pause, because it belongs to an earlier change. */
     private static final Duration RECENT = Duration.ofHours(1);
 
     /** The {@code cluster-node-timeout} of a server whose ValkeyConfig names none. */
@@ -48,7 +48,7 @@ final class HarmfulMoves {
 
     private HarmfulMoves() {}
 
-    /** Writes on the pods what the ledger knows of harmful moves, and the pods don't. */
+    /** Annotates the pods with the harmful moves that so far only the ledger records. */
     static void note(Situation situation, Draft draft) {
         if (situation.ledger().refusals().isEmpty()) {
             return;
@@ -138,7 +138,7 @@ final class HarmfulMoves {
                 .flatMap(refusal -> next(refusal, noted(source, situation), situation));
     }
 
-    /** Returns the note that follows the one on the pods. Empty if that one tells of this failure already. */
+    /** Returns the note that replaces the note on the pods. Empty if the pods' note already records this failure. */
     private static Optional<HarmNote> next(Ledger.Refusal refusal, Optional<HarmNote> noted, Situation situation) {
         Instant at = refusal.retryAt().truncatedTo(ChronoUnit.MILLIS);
         if (noted.filter(note -> !note.retryAt().isBefore(at)).isPresent()) {
@@ -168,7 +168,7 @@ final class HarmfulMoves {
                 .withNodeTimeout(nodeTimeout(situation));
     }
 
-    /** A limit of 0 is none. */
+    /** Returns the smallest limit above 0, or {@code otherwise}. A value of 0 means no limit. */
     private static long least(List<PodView.Limits> all, ToLongFunction<PodView.Limits> limit, long otherwise) {
         return all.stream().mapToLong(limit).filter(value -> value > 0).min().orElse(otherwise);
     }

@@ -21,7 +21,7 @@ final class MoveFitness {
         return target.hasVolume() && !target.isOnDisk();
     }
 
-    /** True if a disk lacks room, which users are told. All servers of both shards would sync each write, and exit on the first that fails. */
+    /** True if a disk lacks space; tells users so. During a move, all servers of both shards sync each write, and exit if a write fails. */
     static boolean lacksDisk(Shard from, Shard to, long arrivingBytes, Situation situation, Draft draft) {
         Optional<String> obstacle = Stream.concat(
                         from.live().stream().flatMap(member -> FreeDiskSpace.obstacle(member, 0, situation).stream()),

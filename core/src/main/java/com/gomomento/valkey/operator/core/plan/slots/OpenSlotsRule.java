@@ -105,8 +105,8 @@ public final class OpenSlotsRule implements Rule.Repair {
      * missed. Only a primary can be told about slots, so it closes them once more, and its replicas in sync hear that.
      */
     private static void closeOnReplica(Member replica, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
-        // The primary may have no slots. What its replica holds open would still keep the other ends from every other
-        // move.
+        // The primary may have no slots. Its replica's open slots must be closed all the same, because they keep the
+        // other ends from taking part in any other move.
         Optional<Member> primary = replica.follows()
                 .map(situation.standingById()::get)
                 .filter(followed -> followed.live() && isPrimary(followed));

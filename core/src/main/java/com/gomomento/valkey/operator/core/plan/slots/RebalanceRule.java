@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  */
 public final class RebalanceRule implements Rule.Change {
 
-    /** Limits what one move delays and what one failure repeats. */
+    /** Limits how long one move delays others, and how much work a failed move repeats. */
     private static final int MAX_SLOTS_A_MOVE = 2048;
 
     /** What is written to slots while they are copied has to wait in the source's memory. 1 GiB is copied in seconds. */
@@ -58,7 +58,7 @@ public final class RebalanceRule implements Rule.Change {
     /** A migration of a small shard takes a fraction of a second. */
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** For moves that time alone does not make possible. */
+    /** The polling interval while moves are blocked by something that waiting does not fix. */
     private static final Duration BLOCKED_POLL = Duration.ofMillis(500);
 
     private static final ServerVersion ATOMIC_SINCE = new ServerVersion(9, 0, 0);
@@ -281,7 +281,7 @@ public final class RebalanceRule implements Rule.Change {
                 return incomplete;
             }
         }
-        // What it gets would go with it when its kubelet is back; its successor takes it.
+        // The target's kubelet will end it, and the moved slots would be lost. Its successor gets them instead.
         if (target.outlivesPod()) {
             return Optional.of(target.name() + ", whose pod is gone, has been replaced");
         }
@@ -378,7 +378,7 @@ public final class RebalanceRule implements Rule.Change {
         return ServerVersion.parse(member.answer().orElseThrow().version());
     }
 
-    /** A server refuses atomic moves if it has a module that has not opted in, and says so only when it is asked for one. */
+    /** Chooses atomic migration if both ends support it. A server with a module that has not opted in refuses it, but says so only when asked. */
     private static Method method(Member source, Member target, Situation situation) {
         boolean modules = !ModuleLine.in(situation.spec().server().directives()).isEmpty()
                 || Stream.of(source, target)

@@ -74,8 +74,8 @@ record SlotDistribution(List<SlotMoves.Move> moves, SlotSizes sizes) {
     }
 
     /**
-     * True if nothing is to move unless it has begun to: memory drifts with each key that is written, and shards of equally many
-     * slots stay as they are. After a restart of the operator this tells whether an earlier share-out was finished.
+     * True if the shards are even enough that no new resharding begins. Memory use drifts with each write, so shards with equally many slots
+     * stay as they are. After a restart of the operator, this tells whether an earlier resharding was finished.
      */
     private static boolean isEven(List<SlotMoves.Holder> shares, SlotSizes sizes) {
         if (shares.stream().anyMatch(share -> share.stays() == share.slots().isEmpty())) {

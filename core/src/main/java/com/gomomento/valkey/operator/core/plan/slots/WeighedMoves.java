@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  */
 public final class WeighedMoves {
 
-    /** A slot that fills this part of a share is placed before all others, because later it would fit nowhere. */
+    /** A slot that weighs more than a share divided by this is placed before all others, because later it would fit nowhere. */
     private static final int HOT = 8;
 
     private final List<Holder> holders;
@@ -103,7 +103,7 @@ public final class WeighedMoves {
         hot.forEach(each -> give(each.holder(), lightest(), List.of(each.slot())));
     }
 
-    /** Lets one holder give to the lightest. Returns false if that helps no more. */
+    /** Moves slots from one holder to the lightest. Returns false if no move improves the balance. */
     private boolean step() {
         int to = lightest();
         List<Integer> givers = IntStream.range(0, loads.length)
@@ -144,7 +144,7 @@ public final class WeighedMoves {
         }
         long surplus = stays ? loads[from] - share : loads[from];
         long amount = Math.min(surplus, share - loads[to]);
-        // Where one slot is heavier than a share, the others have less than a share, and still are to be equal.
+        // If one slot outweighs a share, the other holders get less than a share. They should still be equal.
         List<Integer> run = run(slots.get(from), amount > 0 || !stays ? amount : difference / 2, stays);
         if (!run.isEmpty()) {
             return run;

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Notes which rule said what while a plan is made. */
+/** Records which rule added which actions, reasons and waits while a plan is made. */
 final class Attribution {
 
     private final List<Explanation.Part> parts = new ArrayList<>();
@@ -19,7 +19,7 @@ final class Attribution {
         speaker = first;
     }
 
-    /** From now on, all that is noted comes from this speaker. */
+    /** Attributes everything that is recorded from now on to this rule. */
     void speaks(String next) {
         close();
         speaker = next;
@@ -41,7 +41,7 @@ final class Attribution {
         }
     }
 
-    /** Returns what each speaker said, without those that said nothing. */
+    /** Returns what each rule has added, without the rules that added nothing. */
     List<Explanation.Part> parts() {
         close();
         return List.copyOf(parts);

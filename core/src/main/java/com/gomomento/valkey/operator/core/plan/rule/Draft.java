@@ -62,7 +62,7 @@ public final class Draft {
         OPERATION,
         /** What happens to one pod or shard. The rules tell these in the order in which they depend on each other. */
         STEP,
-        /** True during almost every change, so it is shown only if no step is. */
+        /** A reason that holds during almost every change. It is shown only if there is no {@code STEP}. */
         ASIDE
     }
 
@@ -155,7 +155,7 @@ public final class Draft {
         }
     }
 
-    /** Planner notes that an earlier failover is not over, so that {@link #disrupt} allows no other. Looks again after {@code poll}. */
+    /** Planner notes that an earlier failover is not over, so that {@link #disrupt} allows no other. Polls again after {@code poll}. */
     public void stillDisrupted(Duration poll) {
         disrupts = true;
         wakeWithin(poll);
@@ -231,7 +231,7 @@ public final class Draft {
         return actions.stream().anyMatch(ValkeyAction.MoveSlots.class::isInstance);
     }
 
-    /** Names the rule or other part of the planner that speaks next. */
+    /** Names the rule, or other part of the planner, to which the following actions and reasons are attributed. */
     public void speaks(Class<?> speaker) {
         attribution.speaks(speaker.getSimpleName());
     }
@@ -280,7 +280,7 @@ public final class Draft {
         return next + obstacle.map(condition -> " once " + condition).orElse("");
     }
 
-    /** Notes for the explanation why the rule that speaks holds back. Users are not told. */
+    /** Records for the explanation what the current rule waits for. Users are not told. */
     public void waitUntil(String condition) {
         attribution.waitsUntil(condition);
     }
@@ -290,14 +290,14 @@ public final class Draft {
         return attribution.parts();
     }
 
-    /** Makes the loop look again at {@code instant} at the latest. */
+    /** Makes the loop run the next step at {@code instant} at the latest. */
     public void wakeBy(Instant instant) {
         if (instant.isBefore(wakeAt)) {
             wakeAt = instant;
         }
     }
 
-    /** Makes the loop look again within {@code delay}. */
+    /** Makes the loop run the next step within {@code delay}. */
     public void wakeWithin(Duration delay) {
         wakeBy(now.plus(delay));
     }
@@ -359,7 +359,7 @@ public final class Draft {
         return delay.isNegative() ? Duration.ZERO : delay;
     }
 
-    /** Makes the loop look again soon, because servers are about to notice by themselves that a node is gone. */
+    /** Makes the loop run the next step soon, because servers are about to notice by themselves that a node is gone. */
     public void wakeWhenNoticed() {
         wakeWithin(NOTICE_POLL);
     }

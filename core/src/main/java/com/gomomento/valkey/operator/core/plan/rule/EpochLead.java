@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the operator's side of a cut higher config epochs than the other side can have reached, before that side is given up.
+ * Raises the config epochs in the operator's network partition above any that the other partition can have reached, before that is given up.
  *
- * <p>If most primaries are beyond the cut, they elect the replicas that are with them. When the network is back, the higher epoch wins, and
+ * <p>If most primaries are in the other partition, they elect the replicas there. When the network is back, the higher epoch wins, and
  * the loser copies the winner. A primary that the operator has brought back into service would then lose all writes since. With the
  * higher epoch it keeps them, and its rival can't stand for election again before it has copied them.
  */
@@ -46,7 +46,7 @@ public final class EpochLead {
                 && 2 * missing > situation.believedOwners().size();
     }
 
-    /** True if the other side may still have higher epochs. Then it raises those of this side by a step, and tells users. */
+    /** True if the other partition may still have higher epochs. In that case it plans the next {@code CLUSTER BUMPEPOCH}, and tells users. */
     static boolean isLacking(Situation situation, Draft draft) {
         if (!isMajorityMissing(situation)) {
             return false;
@@ -78,7 +78,7 @@ public final class EpochLead {
         return !turn.isEmpty();
     }
 
-    /** Returns an epoch that the other side can't have reached; empty if nothing there can take a new one. */
+    /** Returns an epoch that the other partition can't have reached; empty if no server there can get a new epoch. */
     private static Optional<EpochFloor> newFloor(Situation situation) {
         List<Member> unseen = situation.members().values().stream()
                 .filter(member -> mayRunUnseen(member, situation))
@@ -106,7 +106,7 @@ public final class EpochLead {
 
     /**
      * True for a deleted primary of a shard with volumes. If it ended before it served again, a higher epoch would rank its volume above
-     * the newer one of a replica that was elected beyond the cut.
+     * the newer one of a replica that was elected in the other partition.
      */
     private static boolean mayEndOnItsVolume(Member owner, Situation situation) {
         return owner.outlivesPod()
@@ -139,7 +139,7 @@ public final class EpochLead {
             // A primary that is alone waits for the new pods.
             return low;
         }
-        // Views don't show which replica has the highest epoch. The clock passes the turn on if the chosen one has it.
+        // Views don't show which replica has the highest epoch, so the choice rotates with the clock.
         long count = situation.cluster().highestEpoch() + situation.now().getEpochSecond();
         return List.of(partners.get(Math.floorMod(count, partners.size())));
     }

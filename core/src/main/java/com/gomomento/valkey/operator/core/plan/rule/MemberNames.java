@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Names of new members, {@code {cluster}-{5 hex}}, derived from what the member is for. Two operators may see the same gap, or
- * one may see it twice through an old cache. They find the same name, so the second create meets the first. A successor's name
- * derives from the old member's, so it is a new one.
+ * Names of new members, {@code {cluster}-{5 hex}}, derived from what the member is for. Two operators may see the same gap, or one may see it
+ * twice through an old cache. They find the same name, so the second create fails as a duplicate. A successor's name derives from the old
+ * member's, so it is a new one.
  */
 final class MemberNames {
 

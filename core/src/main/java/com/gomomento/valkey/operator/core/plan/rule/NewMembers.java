@@ -24,7 +24,7 @@ public final class NewMembers {
 
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
-    /** The crashes may be those of a rolling update's pods, and say nothing about a start from a volume. */
+    /** The longest back-off while a shard starts from a volume. The crashes may be those of a rolling update, and say nothing about this start. */
     private static final Duration MAX_DELAY_WHILE_DOWN = Duration.ofSeconds(30);
 
     private NewMembers() {}

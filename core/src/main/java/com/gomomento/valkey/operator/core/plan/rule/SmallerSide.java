@@ -7,7 +7,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 
 /**
- * Keeps the smaller side of a cut in the network from becoming a majority. A takeover, or giving up or replacing a lost shard, changes who may vote. A
+ * Keeps the smaller side of a network partition from becoming a majority. A takeover, or giving up or replacing a lost shard, changes who may vote. A
  * primary on the operator's side would then serve again, beside the successor that the other side has elected.
  */
 public final class SmallerSide {

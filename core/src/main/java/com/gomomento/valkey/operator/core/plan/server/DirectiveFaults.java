@@ -34,7 +34,7 @@ public record DirectiveFaults(List<String> refused, List<String> running) {
             Optional<String> ofSyntax = Syntax.fault(name, value, spec.server());
             ofSyntax.or(() -> Harm.of(name, value, spec, ServerConfig.maxmemory(spec)))
                     .ifPresent(fault -> {
-                        // Only a server of the same image shows that it knows more than the table.
+                        // A value that the table rejects is accepted only if a Ready pod of this image has it.
                         boolean runs = observation.kubernetes().pods().values().stream()
                                 .filter(pod -> ofSyntax.isEmpty()
                                         || (pod.ready()

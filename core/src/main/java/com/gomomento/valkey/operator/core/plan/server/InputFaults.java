@@ -66,7 +66,7 @@ public final class InputFaults {
         };
     }
 
-    /** One such user makes the whole spec unusable, because servers refuse the whole file for one bad line. */
+    /** Returns the first user that servers would refuse. It makes the spec unusable, because one bad line fails the whole ACL file. */
     private static Optional<String> unusableUser(ClusterSpec spec) {
         return spec.acl().stream()
                 .flatMap(user -> AccessFile.refusal(user).stream())

@@ -48,7 +48,7 @@ public final class ModuleDrops {
     }
 
     /**
-     * Returns why a spec must not be used; empty if it drops no module without the user's word.
+     * Returns why a spec must not be used; empty if it drops no module without the user's consent.
      *
      * @param before the last usable spec, unless pods have failed with it. Its list tells what volumes may hold when all pods are gone.
      */

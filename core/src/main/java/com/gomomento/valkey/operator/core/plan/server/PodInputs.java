@@ -32,10 +32,10 @@ import java.util.SortedMap;
  * @param accessFile the ACL file that servers start with; empty while its passwords are unknown
  * @param access fingerprint of the ACL file, as pods note it; empty if running servers take users, too
  * @param fingerprint of everything that a new pod is made from, except the ACL file
- * @param surroundings the Kubernetes nodes, of which some want their pods gone
+ * @param surroundings the Kubernetes nodes, some of which may be drained
  * @param restartAt pods from before this time are replaced
  * @param volumes which pods have the volume that the spec asks for
- * @param serviceAccount the one that pods are to have
+ * @param serviceAccount the ServiceAccount that pods are to have
  */
 public record PodInputs(
         ClusterSpec spec,

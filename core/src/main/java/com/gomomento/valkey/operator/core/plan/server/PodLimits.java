@@ -90,7 +90,7 @@ public record PodLimits(Resources made, Limits own, Optional<Long> usersMaxmemor
         return made.limitsMemory() && (own.memoryBytes() == 0 || own.memoryBytes() > made.memoryBytes() + ROUNDING);
     }
 
-    /** Returns the resources that the server's memory is shared out by. Without a limit, it keeps to what the user has asked for. */
+    /** Returns the resources from which {@code maxmemory} is computed: the real memory limit or, without one, what the user has asked for. */
     public Resources resources() {
         return (lowered() || raised()) && own.memoryBytes() > 0
                 ? new Resources(made.cpu(), Long.toString(own.memoryBytes()), own.memoryBytes(), made.dataPercent())

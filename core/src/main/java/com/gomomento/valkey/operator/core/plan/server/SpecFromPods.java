@@ -85,7 +85,7 @@ public final class SpecFromPods {
         return PodOrigin.of(pod, spec);
     }
 
-    /** A server that asked for certificates which its peers can't show would shut out its replicas and the operator. */
+    /** Returns the endpoint. It requires no client certificates if the servers' own are for servers only: replicas and operator would be shut out. */
     private static Endpoint endpoint(ClusterDeclaration declaration, Observation observation) {
         Endpoint declared = declaration.endpoint(Optional.empty());
         return observation

@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 
-/** Finds the exporters that only a new pod lets in again. */
+/** Finds exporters that can log in again only after their pod is replaced. */
 final class StaleExporter {
 
     private StaleExporter() {}

@@ -80,7 +80,7 @@ public final class AccessRule implements Rule.Repair {
         }
     }
 
-    /** For programs that embed the core and can't change users on running servers. */
+    /** Reports pods that run with earlier users. This is for programs that embed the core and can't change users on running servers. */
     private static void tellOfEarlierUsers(Situation situation, Draft draft) {
         if (!situation.formed()) {
             return;

@@ -42,7 +42,7 @@ public final class SafeCopiesRule implements Rule.Repair {
 
     private static final String WAIT = "repl-diskless-sync-delay";
 
-    /** If no operator opens the gate, the copy begins after this many seconds: a shard should not stay without a replica. */
+    /** The delay of a full sync, in seconds, while memory is short. It ends even if no operator lifts it, so that the shard gets its replica. */
     private static final String CLOSED = "60";
 
     private static final String OPEN = "0";
@@ -104,7 +104,7 @@ public final class SafeCopiesRule implements Rule.Repair {
         return replicas.find() ? replicas.group(1) : "";
     }
 
-    /** Returns how long replicas have to wait for a copy. The gate opens only with memory to spare, or if some replica waits. */
+    /** Returns {@code repl-diskless-sync-delay}. A delay for lack of memory is lifted only with memory to spare, or if a replica is waiting. */
     private static String delay(Member member, SortedMap<String, String> told, Situation situation) {
         // A deleted replica asks for its copy until its server has ended.
         if (!member.ownsSlots()

@@ -96,7 +96,7 @@ public final class UnprovenSpec {
                         with(last, wished.spec().resolved()), wished.spec().resolved()));
     }
 
-    /** The first spec of a cluster that was created again may be too old for its volumes, and never have run. */
+    /** False if the previous spec's Valkey can't read the volumes. The first spec of a re-created cluster may be too old, and never have run. */
     private static boolean mayReadVolumes(StoredSpec.Previous last, Situation wished) {
         return wished.cluster().volumes().own().stream()
                         .noneMatch(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
@@ -130,7 +130,7 @@ public final class UnprovenSpec {
         }
     }
 
-    /** A pod that runs without a module proves nothing for another shard, whose data may need it. */
+    /** Returns a module that the spec drops and a primary still has. That another shard runs without it proves nothing about this shard's data. */
     private static Optional<String> lackOfModule(Situation situation) {
         return situation.shards().values().stream()
                 .flatMap(shard -> ModuleFit.dropped(shard, situation).stream())
@@ -203,7 +203,7 @@ public final class UnprovenSpec {
                 });
     }
 
-    /** Lost members count, too, because a replica is about to get the slots of a dead primary. */
+    /** True if a view gives slots to a member of the shard. Lost members count, because a replica is about to get a dead primary's slots. */
     private static boolean holdsData(Shard shard, Situation situation) {
         return shard.members().stream()
                 .flatMap(member -> member.nodeId().stream())

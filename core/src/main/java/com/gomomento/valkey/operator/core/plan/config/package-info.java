@@ -1,2 +1,2 @@
-/** With what do servers run? These rules change directives and users, and doubt a spec that no pod has run with yet. */
+/** Rules that change the directives and users of servers, and that fall back to the previous spec if pods of the new one fail. */
 package com.gomomento.valkey.operator.core.plan.config;

@@ -92,7 +92,7 @@ public final class FollowRule implements Rule.Repair {
                         .anyMatch(line -> !line.handshake() && line.role() == Role.PRIMARY);
     }
 
-    /** True if nothing is under way that takes votes, or that some nodes have not heard of yet. */
+    /** True if no slot move, failover or replacement is under way, and every shard has a primary. */
     private static boolean rests(Situation situation) {
         return !situation.slotsMove()
                 && situation.ledger().pending().isEmpty()
@@ -119,7 +119,7 @@ public final class FollowRule implements Rule.Repair {
                         .findFirst());
     }
 
-    /** A new pod is told whom to follow only once its shard has an owner, so it can't be waited for. */
+    /** True for a new pod without slots or primary. It becomes a replica only once its shard has an owner, so nothing may wait for it. */
     private static boolean isNewcomer(Member member, Situation situation) {
         return member.live()
                 && member.follows().isEmpty()
@@ -135,7 +135,7 @@ public final class FollowRule implements Rule.Repair {
                         && line.slots().intersects(situation.cluster().servedSlots()));
     }
 
-    /** Returns whom somebody has yet to hear of, as a clause: a command that names an unknown node fails. */
+    /** Returns what has to come before the member can become a replica, as a clause. A command that names an unknown node would fail. */
     private static Optional<String> obstacle(Member member, Member lead, Situation situation) {
         if (!member.answer().orElseThrow().view().knows(lead.liveId()) || !knownToAll(lead.liveId(), situation)) {
             return Optional.of("all pods know " + lead.name());
@@ -154,7 +154,7 @@ public final class FollowRule implements Rule.Repair {
 
     /**
      * True if a new pod has yet to hear which slots some primary has. A replica counts its votes against the primaries that it has heard
-     * from, so a minority could elect it behind a cut, and it would erase the writes of its own primary afterwards. One that has not
+     * from, so a minority could elect it in a partition, and it would erase the writes of its own primary afterwards. One that has not
      * heard from its own primary would also take over without that primary's slots and epoch.
      *
      * <p>The wait ends within the node time-out, because by then each primary has answered the pod or is suspected by it.

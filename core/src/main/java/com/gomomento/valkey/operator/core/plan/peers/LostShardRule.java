@@ -25,7 +25,7 @@ import java.util.Optional;
  *
  * <p>Evidence: its pod has ended or is gone, or no pod can be this node. Every member that may have a copy has answered, and has
  * none. No volume can bring it back. No
- * live primary may have been outvoted beyond a cut.
+ * live primary may have been outvoted behind a network partition.
  *
  * <p>Guard: the node that forgets has no link to it, and keeps a majority.
  *

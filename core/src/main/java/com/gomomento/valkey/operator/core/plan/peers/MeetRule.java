@@ -82,7 +82,7 @@ public final class MeetRule implements Rule.Repair {
         }
     }
 
-    /** With TLS, clients are sent to a node by its name. DNS has that once the pod is Ready, and resolvers remember a name that was missing. */
+    /** True if a new pod with TLS is not Ready, and so has no DNS name yet. Clients are redirected by name, and resolvers cache a failed lookup. */
     private static boolean lacksName(Member member, Situation situation) {
         return situation.spec().tls().isPresent()
                 && !member.ownsSlots()

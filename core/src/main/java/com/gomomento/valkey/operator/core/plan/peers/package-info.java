@@ -1,2 +1,2 @@
-/** Who knows and follows whom? These rules introduce nodes, attach replicas and forget nodes that are gone. */
+/** Rules that introduce servers to each other, attach replicas, and make servers forget nodes that are gone. */
 package com.gomomento.valkey.operator.core.plan.peers;

@@ -108,7 +108,7 @@ public final class AnnounceRule implements Rule.Repair {
                 .orElse(Map.of(Announcement.TYPE, BY_NAME));
     }
 
-    /** A silent primary may have missed the change to names. Once a port is announced, new pods don't wait for such a primary. */
+    /** True if all servers redirect by hostname. A silent primary may have missed that change, so it is waited for until a port is announced. */
     private static boolean allUseNames(Situation situation) {
         boolean begun = situation.live().stream()
                 .anyMatch(member -> !told(member)
@@ -152,7 +152,7 @@ public final class AnnounceRule implements Rule.Repair {
         return member.answer().orElseThrow().directives();
     }
 
-    /** A server that does not report a directive does not know it. */
+    /** Returns the wanted directives that differ. A directive that the server does not report is left out, because the server lacks it. */
     private static SortedMap<String, String> changes(Member member, Map<String, String> wanted) {
         SortedMap<String, String> changes = new TreeMap<>(wanted);
         changes.entrySet()

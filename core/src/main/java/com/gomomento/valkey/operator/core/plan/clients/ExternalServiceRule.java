@@ -69,7 +69,7 @@ public final class ExternalServiceRule implements Rule.Repair {
                 NAME, ClientObjectWrites.slice(NAME, ClientObject.Service.CLIENT_PORT, joined), situation, draft);
     }
 
-    /** A new server learns the names of the others by gossip. Until then, it would send clients to nowhere. */
+    /** True if a server has learned the hostnames of all primaries by gossip. Until then, its redirects would have no host. */
     private static boolean knowsNames(Member member) {
         return member.answer().orElseThrow().view().all().stream()
                 .allMatch(line -> line.slots().isEmpty() || line.hostname().isPresent());

@@ -64,7 +64,7 @@ final class PodPorts {
                 .isPresent();
     }
 
-    /** The Service gets no further ports. So a pod without one takes a free one, and a primary takes that of a pod without slots. */
+    /** Shares out the ports of a Service that can't get more. A pod without a port takes a free one, and a primary takes that of a pod without slots. */
     private void shareOut(ClientObject.Service service) {
         List<Integer> numbers = service.ports().keySet().stream()
                 .filter(PodPorts::isOfPod)
@@ -91,7 +91,7 @@ final class PodPorts {
         }
     }
 
-    /** A pod that does not answer may be a primary. */
+    /** True if the pod behind this port is a primary with slots, or does not answer and so may be one. */
     private boolean hasClients(int number) {
         return holder(number)
                 .map(member ->
@@ -108,7 +108,7 @@ final class PodPorts {
         return port.matches(PREFIX + "[1-9]\\d{0,4}");
     }
 
-    /** A primary whose pod is being deleted still serves, and so may a pod that only another operator has heard of. */
+    /** True if the pod may still serve. That includes a primary whose pod is being deleted, and a pod that only another operator has seen. */
     private boolean mayRun(NodeName name, String ip) {
         Member member = situation.members().get(name);
         return member == null

@@ -69,7 +69,7 @@ public final class PrimaryRouteRule implements Rule.Repair {
         }
     }
 
-    /** Another pod may get the address. A pod that this operator has not heard of is left alone, because another operator may know it. */
+    /** Removes an ended primary's address, which another pod may get. A pod unknown to this operator stays, because another operator may know it. */
     private static void takeOutEnded(ClientObject.EndpointSlice slice, Situation situation, Draft draft) {
         Optional<Member> ended = slice.term()
                 .flatMap(term -> situation.lost(term.primary()))

@@ -50,7 +50,7 @@ public final class MaxmemoryRule implements Rule.Repair {
             boolean shrinks = mayShrink
                     && limits.filter(known -> known.usersMaxmemory().isEmpty() && ofSpec < known.maxmemoryAsMade())
                             .isPresent();
-            // A pod of v0.6 does not note what it was made with. It only makes room for its successors.
+            // A pod of v0.6 does not note what it was made with. Its maxmemory is only lowered to fit its successors.
             long own = limits.map(PodLimits::maxmemory).orElseGet(() -> ShardMemory.present(member));
             set(member, own, Math.min(allowed, shrinks ? Math.min(own, ofSpec) : own), situation, draft);
             if (ShardMemory.isTooSmall(member, situation)) {

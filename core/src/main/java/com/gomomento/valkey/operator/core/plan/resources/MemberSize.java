@@ -29,7 +29,7 @@ import java.util.TreeMap;
 /** Brings one running pod to another size, a step in each plan. */
 final class MemberSize {
 
-    /** A copy that takes less time needs less memory. */
+    /** The millicores that a source gets during a full sync. A faster sync needs less memory. */
     private static final long CPU_FOR_COPIES = 1000;
 
     /** More memory is asked for in eighths of what the pod has of its own, so that a changing load does not resize it again and again. */

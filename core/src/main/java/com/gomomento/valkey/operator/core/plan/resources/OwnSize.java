@@ -23,7 +23,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
  */
 record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situation situation, Draft draft) {
 
-    /** So many refusals in a row take about a minute. */
+    /** A resize that a webhook denies is given up after this many refusals in a row, which take about a minute. */
     private static final int DENIALS = 10;
 
     void keep() {
@@ -68,13 +68,13 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
                 && !isWorthAnotherTry(resize);
     }
 
-    /** A webhook may deny requests for a moment only, and the pod would keep what it has borrowed for the rest of its life. */
+    /** True if a webhook has denied the resize only a few times. Giving up too soon would leave the borrowed memory with the pod for good. */
     private boolean isWorthAnotherTry(ResizePod resize) {
         Ledger.Refusal refusal = situation.ledger().refusals().get(resize.key());
         return refusal != null && refusal.times() < DENIALS && refusal.reason().contains("admission webhook");
     }
 
-    /** Uses the user's own words for an amount where it can. */
+    /** Returns the resize request. An unchanged amount keeps the spelling that the user gave it. */
     private ResizePod request(Limits size) {
         Resources made = limits.made();
         return new ResizePod(
@@ -87,7 +87,7 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
         MemberSize.noteSize(pod, 0, new SizeNote(noted().own(), keptBytes, noted().setBack()), draft);
     }
 
-    /** What admission has given a new pod is the policy of the namespace, and is never set back. */
+    /** Undoes, once, a resize by somebody else that took resources away. A size set at admission is the namespace's policy, and stays. */
     private void answerOthers() {
         Limits asked = sizing.asked();
         Limits least = new Limits(

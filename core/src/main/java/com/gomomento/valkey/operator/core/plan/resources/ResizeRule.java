@@ -37,7 +37,7 @@ import java.util.Set;
  */
 public final class ResizeRule implements Rule.Repair {
 
-    /** The load of a server may change, and then the copy fits. */
+    /** How often to check again while memory is lacking. The server's load may fall, and then the full sync fits. */
     private static final Duration POLL = Duration.ofMillis(500);
 
     @Override
@@ -141,7 +141,7 @@ public final class ResizeRule implements Rule.Repair {
         if (made.isEmpty()) {
             return;
         }
-        // A pod that has its limits from others can borrow memory, too, and its note says which size is its own.
+        // A pod whose limits somebody else has set can borrow memory, too. Its note records its own size.
         boolean lacksNote = !made.get().limitsBoth()
                 && FullSyncMemory.noted(pod) > 0
                 && SizeNote.of(pod).isEmpty();

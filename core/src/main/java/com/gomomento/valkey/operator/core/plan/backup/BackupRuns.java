@@ -112,7 +112,7 @@ public final class BackupRuns {
         return backup.status().retryAt().filter(situation.now()::isBefore).isEmpty();
     }
 
-    /** Returns false if the backup has to wait. */
+    /** Starts the backup, or writes in its status what it waits for. Returns false if it has to wait. */
     private boolean start(Backup backup) {
         if (!isDue(backup)) {
             return false;
@@ -240,7 +240,7 @@ public final class BackupRuns {
         return status.failedOnce(message, situation.now().plus(pause).truncatedTo(ChronoUnit.SECONDS), leftovers);
     }
 
-    /** Returns false if the status is this one already. */
+    /** Plans a write of the status. Returns false if the backup has that status already. */
     private boolean write(Backup backup, BackupStatus status) {
         return !status.equals(backup.status()) && actions.add(new BackupAction.WriteStatus(backup, status));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Says whether a backup may begin now. It must not get in the way of anything else that the cluster needs. */
 final class BackupStart {
-    /** A resize in place takes seconds. If the room for a slow upload has not come by then, the room for a full sync has to do. */
+    /** How long a backup waits for the memory of a slow upload; a resize takes seconds. After that, the memory for a full sync is enough. */
     private static final Duration WAIT_FOR_MEMORY = Duration.ofSeconds(30);
 
     private BackupStart() {}

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Words that backups, restores and imports share. */
+/** Message texts that backups, restores and imports share. */
 final class BackupWords {
     static final String TARGET = "operator.backup";
 

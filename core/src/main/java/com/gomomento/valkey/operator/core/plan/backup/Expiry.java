@@ -46,8 +46,8 @@ public final class Expiry {
     private static Stream<Backup> expired(
             BackupSpec.Retention retention, List<Backup> good, ClusterStatus status, Instant now) {
         Optional<Instant> loss = status.details().backup().flatMap(BackupSummary::lastLoss);
-        // What is kept anyway takes no place from the others. Nothing proves that a restored ValkeyBackup still has its
-        // files.
+        // Backups that are kept anyway don't count towards the retention. Nor do restored ValkeyBackups, because their
+        // files may be gone.
         List<Backup> counted = good.stream()
                 .filter(backup -> backup.note().original().isEmpty())
                 .filter(backup -> !backup.keep()

@@ -75,7 +75,7 @@ final class FillAttempts {
         if (mover.isPresent()) {
             return follow(fill, mover.get().reportAt(situation.now()));
         }
-        // Its container may still run. The next attempt's password locks it out.
+        // The deleted mover may still run. The next attempt's password locks it out.
         return fill.state() == Fill.State.PENDING ? fill : failed(fill, "the mover's pod was deleted");
     }
 
@@ -113,7 +113,7 @@ final class FillAttempts {
         };
     }
 
-    /** An import that follows has overcome its failures, unless it is the cut-over that fails. Each try of that pauses the source. */
+    /** Resets the failure count of an import that follows its source. Not during a cut-over, because each try of that pauses the source. */
     private Fill.Attempt recovered(Fill.Attempt attempt) {
         return Movers.isToCutOver(situation)
                 ? attempt

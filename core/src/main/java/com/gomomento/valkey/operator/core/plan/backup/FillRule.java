@@ -106,7 +106,7 @@ public final class FillRule implements Rule.Repair {
                         .in(over ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
             }
             case FillSource.Known source -> {
-                // Clients wait for lost slots. Nobody waits for a new cluster as urgently.
+                // A refill starts at once, as clients wait for it. A new cluster can settle first.
                 boolean settled = fill.lost().isPresent() || draft.reasons().isEmpty();
                 Fill after = new FillAttempts(source, layout, situation).next(fill, settled);
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
@@ -117,7 +117,7 @@ public final class FillRule implements Rule.Repair {
         };
     }
 
-    /** Plain files have no name, so they are told of with each attempt that follows no failure. */
+    /** True if this attempt reads another source than the last. Plain files have no name, so each attempt counts that follows no failure. */
     private static boolean beginsWithAnotherSource(Fill before, Fill after) {
         return !after.backup().equals(before.backup())
                 || (after.backup().isEmpty()

@@ -85,7 +85,7 @@ sealed interface FillSource {
                         new None("the lost slots come back empty, because the cluster has no Completed ValkeyBackup"));
     }
 
-    /** The credentials with which an ancestor wrote a backup may be gone. Those with which this cluster was restored have worked since. */
+    /** Returns the store to read. An ancestor's credentials may be gone, so its backups are read with those that restored this cluster. */
     private static Store store(Backup backup, Optional<Ancestry.Source> first, Situation situation) {
         Store kept = backup.status().origin().orElseThrow().store();
         Store worked = first.filter(source -> source.store().isSamePlace(kept)

@@ -56,7 +56,7 @@ final class BackupHealth {
                         : before.flatMap(BackupSummary::lastLoss)));
     }
 
-    /** A time that has passed stays until its backup exists, or until another backup waits or runs in its place. */
+    /** Returns when the next backup is due. A past time stays until its backup exists, or until another backup waits or runs in its place. */
     private static Optional<Instant> next(Optional<Instant> before, BackupView view, Situation situation, Draft draft) {
         ClusterMetadata cluster = situation.metadata();
         return situation
@@ -102,7 +102,7 @@ final class BackupHealth {
                         + backup.status().message());
     }
 
-    /** A large backup may take hours, so one that copies is late only when the next one is due. */
+    /** Returns a message if the current backup is late. A large backup may take hours, so a running one is late only when the next is due. */
     private static Optional<String> overdue(BackupSpec spec, BackupView view, Instant now) {
         boolean copies = view.mover(MoverUser.BACKUP).filter(Mover::isAtWork).isPresent();
         return view.current()

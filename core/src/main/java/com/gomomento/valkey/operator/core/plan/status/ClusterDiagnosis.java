@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /** Tells what is wrong with the cluster as a whole: what it waits for, which slots are not served, and where views differ. */
 final class ClusterDiagnosis {
 
-    /** Gossip takes about 2 s to settle. Looking often costs little, and shows the end at once. */
+    /** Gossip takes about 2 s to settle. Polling often costs little, and shows the end at once. */
     private static final Duration GOSSIP_POLL = Duration.ofMillis(100);
 
     private static final int NAMED = 3;
@@ -91,7 +91,7 @@ final class ClusterDiagnosis {
                 .collect(Collectors.joining(", ", "", nodes.size() > NAMED ? ", ..." : ""));
     }
 
-    /** Reports crashes even if the dead pod is gone already, because its last words say why nothing goes on. */
+    /** Reports crashes even if the dead pod is gone already, because its last log lines explain why there is no progress. */
     private static void tellCrashes(Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
             Optional<Ledger.Crashes> crashing =

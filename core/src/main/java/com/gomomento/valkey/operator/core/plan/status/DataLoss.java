@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The message of the condition {@code DataLost}. Users may look late, so it stays until they say that they have read it. */
+/** The message of the condition {@code DataLost}. Users may see it late, so it stays until they acknowledge it. */
 final class DataLoss {
 
     private static final String ACKNOWLEDGE = Markers.PREFIX + "acknowledge-data-loss";
@@ -22,7 +22,7 @@ final class DataLoss {
 
     private DataLoss() {}
 
-    /** The annotation's value is the time of the newest loss, so an old acknowledgement in Git hides no new loss. */
+    /** Returns the message, unless it is acknowledged. The annotation must name the time of the newest loss, so an old one in Git hides nothing. */
     static Optional<String> of(Situation situation, Draft draft) {
         if (draft.fill().isBootstrapping()) {
             // No client has written yet, and the mover begins anew.

@@ -18,7 +18,7 @@ import java.time.Duration;
  */
 public final class DiagnosisRule implements Rule.Repair {
 
-    /** How often to look while servers start. */
+    /** How often to poll while servers start. */
     static final Duration START_POLL = Duration.ofMillis(500);
 
     private static final Duration LATE_POLL = Duration.ofSeconds(2);
@@ -33,7 +33,7 @@ public final class DiagnosisRule implements Rule.Repair {
         ClusterDiagnosis.tell(situation, draft);
     }
 
-    /** Returns how soon to look again: {@code atFirst}, or 2 s once the cluster has been unsettled for long. */
+    /** Returns how soon to poll again: {@code atFirst}, or 2 s once the cluster has been unsettled for long. */
     static Duration poll(Duration atFirst, Situation situation) {
         return situation.isStuck() ? LATE_POLL : atFirst;
     }

@@ -64,7 +64,7 @@ final class DrainConditions {
         return new Condition("DrainBlocked", true, reason, message);
     }
 
-    /** Without replicas, the budget is always closed. A tool that waits for the budget before it announces anything waits for ever. */
+    /** Returns the condition for a cluster without replicas. Its budget never allows an eviction, so a tool that waits for one waits for ever. */
     private static Optional<Condition> noReplica(Situation situation) {
         if (situation.spec().replicasPerShard() > 0) {
             return Optional.empty();
@@ -94,7 +94,7 @@ final class DrainConditions {
                 .findFirst();
     }
 
-    /** A user who sets Karpenter's own annotation wants the Kubernetes nodes to stay. */
+    /** True if a pod runs on a Kubernetes node of Karpenter, and the user has not protected it with {@code karpenter.sh/do-not-disrupt}. */
     private static boolean karpenterMayRemove(Situation situation) {
         return pods(situation)
                 .filter(pod -> !"true".equals(pod.annotations().get(KEEP_NODE)))

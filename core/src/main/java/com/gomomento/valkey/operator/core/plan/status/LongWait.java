@@ -33,7 +33,7 @@ public final class LongWait {
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }
 
-    /** Returns since when the reasons are those of this plan. A cluster that is paused, Invalid or ready for a cut-over waits for its user, who knows. */
+    /** Returns since when the reasons are unchanged. Empty if the cluster is paused, Invalid or ready for a cut-over: its user knows of that wait. */
     public static Map<List<String>, Instant> waits(Situation situation, Draft draft) {
         List<Reason> reasons = draft.reasons();
         boolean follows = draft.fill()

@@ -46,7 +46,7 @@ final class MemberDiagnosis {
         }
     }
 
-    /** Logs each node that was killed for memory once. The status goes on telling it. */
+    /** Logs each server that was killed for memory once. The status goes on telling it. */
     static void tellKills(Situation situation, Draft draft) {
         situation
                 .deaths()
@@ -74,9 +74,9 @@ final class MemberDiagnosis {
             return;
         }
         boolean missed = missed(member, situation);
-        // If the shard stays, its crashes are reported with the last words. If it is removed, this is the only line.
+        // A shard that stays reports crashes with their log lines. For a removed shard, this is the only line.
         if (!missed || situation.deaths().crashing(member.shard()).isEmpty()) {
-            // A server that was told to stop has no last words worth reading.
+            // The last log lines of a server that was told to stop explain nothing.
             String how = member.pod()
                     .filter(pod -> pod.exit().flatMap(PodView.Exit::exitCode).orElse(1) != 0)
                     .map(ServerExit::of)
@@ -208,7 +208,7 @@ final class MemberDiagnosis {
                 && shard.replaced().stream().anyMatch(member::is);
     }
 
-    /** Returns only what the server itself says, or that the operator is to blame. The way in which silence shows changes from one look to the next. */
+    /** Returns why a server is silent, if it says so itself or the operator was late. Other causes change from one observation to the next. */
     private static String why(Member member) {
         return switch (member.report()) {
             case NodeReport.Unreachable late

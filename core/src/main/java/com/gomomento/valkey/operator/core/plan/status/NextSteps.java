@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Words a plan for {@code status.nextSteps}: a line for each thing that a rule asks for or waits for. */
+/** Describes a plan for {@code status.nextSteps}: a line for each thing that a rule asks for or waits for. */
 public final class NextSteps {
     /** A rule may have a line for each of 500 members. */
     private static final int LINES_A_RULE = 5;

@@ -66,7 +66,7 @@ final class Passwords {
                 Optional.of("user '" + user.username()
                                 + "' has noPassword but no permissions, so it may run no command; give it permissions")
                         .filter(_ -> user.rules().isEmpty());
-            // A certificate can name the user default, but whoever lists that user means the clients that don't log in.
+            // A certificate can name the user default, but a spec lists it for clients that don't log in.
             case CREDENTIALS ->
                 Optional.of(
                                 "user '" + user.username()

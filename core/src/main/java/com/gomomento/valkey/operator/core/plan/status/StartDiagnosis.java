@@ -87,7 +87,7 @@ final class StartDiagnosis {
         return words.map(text -> new Reason(Reason.Kind.BLOCKED, text));
     }
 
-    /** The scheduler only counts the Kubernetes nodes that don't match. */
+    /** Returns a prefix with the zones and labels that no Kubernetes node has. The scheduler's message only counts the nodes that don't match. */
     private static String missingLabels(Situation situation) {
         Placement placement = situation.spec().placement();
         Collection<Machine> machines =

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Words {@code status.message}: the worst problems first, then the operation under way, then its next step.
+ * Builds {@code status.message}: the worst problems first, then the operation under way, then its next step.
  *
  * <p>Percentages and times are added here and are part of no {@link Reason}. They change while nothing else does, and would keep
  * {@link LongWait} from noticing that the operator is stuck.
@@ -42,7 +42,7 @@ final class StatusMessage {
                 : all.substring(0, LONGEST - more.length() - 3) + "..." + more;
     }
 
-    /** What only the user can correct is reported, however much else is wrong. */
+    /** Returns the worst problems. Problems that only the user can correct are included, however much else is wrong. */
     private static Stream<String> worst(List<Reason> problems) {
         List<Reason> users = problems.stream()
                 .filter(reason -> reason.kind() == Reason.Kind.INPUT || reason.kind() == Reason.Kind.PAUSED)

@@ -59,7 +59,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
                 status.details().withFill(status.details().fill().map(StatusPace::withoutProgress)));
     }
 
-    /** Two operators read the mover's log at different moments. */
+    /** Returns the fill without its progress, in which two operators differ because they read the mover's log at different moments. */
     private static Fill withoutProgress(Fill fill) {
         return fill.in(fill.state() == Fill.State.FOLLOWING ? Fill.State.RUNNING : fill.state(), "")
                 .with(MoverReport.Progress.NONE);

@@ -153,7 +153,7 @@ public final class StatusWriter {
                 member.name(), member.shard(), member.role(), lifecycle, ready, words(member.slots()));
     }
 
-    /** Slots that were shared out by memory can have thousands of ranges. */
+    /** Returns the first few slot ranges as text. Slots that were distributed by memory use can form thousands of ranges. */
     private static String words(SlotSet slots) {
         List<SlotRange> ranges = slots.ranges();
         String first =

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says what the storage must be like, before that costs a replica or money. Each new pod gets a new claim, and the old one is deleted. */
+/** Advises users of storage that will cost a replica or money, because each new pod gets a new claim and the old claim is deleted. */
 final class StorageAdvice {
 
     private static final String SUPPLY = "add one, or empty a Released one and remove its claimRef";
@@ -37,7 +37,7 @@ final class StorageAdvice {
                 .map(_ -> "it needs an Available PersistentVolume, and no provisioner makes one; " + SUPPLY);
     }
 
-    /** A volume of another class than the spec's is about to be replaced, so the user has followed the advice. */
+    /** Returns the volumes with this drawback. Those of another StorageClass than the spec's are left out, because they are about to be replaced. */
     private static Stream<Volume> with(VolumeView.Drawback drawback, Situation situation) {
         Map<String, VolumeView.Drawback> all =
                 situation.cluster().kubernetes().volumes().drawbacks();

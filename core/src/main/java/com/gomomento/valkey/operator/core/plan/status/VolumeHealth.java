@@ -70,7 +70,7 @@ public final class VolumeHealth {
         }
     }
 
-    /** A claim is also Pending while its pod finds no Kubernetes node for another reason, and the scheduler's words are better then. */
+    /** True if a pod waits for its claim. A claim is also Pending if the pod is unschedulable for another reason, which the scheduler explains better. */
     private static boolean isPending(Member member, Volume volume, Situation situation) {
         return !volume.bound()
                 && member.vitality() == Member.Vitality.STARTING
@@ -102,7 +102,7 @@ public final class VolumeHealth {
                 + " is full, raise spec.storage.size, and then run BGREWRITEAOF or wait up to an hour for the server's next try";
     }
 
-    /** The size is a power of two, so that the sentence changes rarely. */
+    /** Returns the advice to enlarge a volume. The suggested size is a power of two, so that the message changes rarely. */
     private static String filling(Member member, Volume volume) {
         long mebibytes = Long.highestOneBit(
                 3 * (Rewrites.peakBytes(member, member.appendOnlyFile().orElseThrow()) >> 20));

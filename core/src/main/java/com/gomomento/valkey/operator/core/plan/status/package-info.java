@@ -1,2 +1,2 @@
-/** What is the user told? This room writes the status, its conditions and the log lines of a plan. */
+/** Writes the status, its conditions and the log lines of a plan. */
 package com.gomomento.valkey.operator.core.plan.status;

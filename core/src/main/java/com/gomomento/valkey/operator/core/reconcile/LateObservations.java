@@ -16,12 +16,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Puts off the plan after a look for which the operator itself was too slow. A plan would report healthy servers as silent, and would use
+ * Puts off the plan after an observation for which the operator itself was too slow. A plan would report healthy servers as silent, and would use
  * processor time that is already scarce (docs/adr/0048-a-late-operator.md).
  */
 final class LateObservations {
 
-    /** The key among the ledger's pending actions. Its time is the end of the patience. */
+    /** The key among the ledger's pending actions. Its time is when {@link #PATIENCE} runs out. */
     private static final String KEY = "hear the servers";
 
     /** After this time, a plan is made with what is known, so that the status does not stay out of date. */
@@ -63,7 +63,7 @@ final class LateObservations {
         return ledger.withResults(ledger.refusals(), pending, ledger.directives());
     }
 
-    /** A repair goes on as long as any server is heard. */
+    /** True if late answers leave nothing to plan: no server was heard, or the cluster looks healthy. A repair goes on if any server is heard. */
     private static boolean tellsNothing(Present cluster, Collection<NodeReport> reports) {
         int late = Collections.frequency(reports, NodeReport.Unreachable.OPERATOR_LATE);
         if (late == 0) {

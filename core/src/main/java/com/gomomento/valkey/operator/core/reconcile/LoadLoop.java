@@ -37,7 +37,7 @@ public final class LoadLoop {
     /** How often to call {@link #step}. */
     public static final Duration EVERY = Duration.ofSeconds(30);
 
-    /** If the clocks of server and operator differ more about one interval, one of them was set. */
+    /** If the server's and the operator's clock differ by more than this over one interval, one of them was reset. */
     private static final Duration CLOCKS = Duration.ofSeconds(5);
 
     private final ClusterKey key;

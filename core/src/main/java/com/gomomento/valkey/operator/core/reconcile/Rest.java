@@ -98,7 +98,7 @@ public final class Rest {
         return new ReconcileLoop.Outcome(ledger, Collections.min(List.of(RestPace.USUAL, left)), false);
     }
 
-    /** A clock that was set back ends the rest, too. */
+    /** Returns the last plan's observation while the rest lasts. A clock that was set back ends the rest, too. */
     private Optional<Settled> lasting(Instant now) {
         return settled.filter(last -> !now.isBefore(last.since()) && now.isBefore(last.until()));
     }

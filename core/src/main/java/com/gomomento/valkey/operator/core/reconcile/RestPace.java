@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides how much less often a cluster at rest is looked at, where the usual pace would cost too much: in a large cluster, whose n servers
+ * Decides how much less often a cluster at rest is polled, where the usual pace would cost too much: in a large cluster, whose n servers
  * each list all n, and in a large fleet.
  *
  * <p>That holds only for clusters whose servers elect a primary by themselves. A crash is noticed by the held connections, and all that
- * Kubernetes knows by its watches, so no failover waits for a look.
+ * Kubernetes knows by its watches, so no failover waits for a poll.
  */
 public final class RestPace {
 
@@ -25,7 +25,7 @@ public final class RestPace {
     private static final int MEMBERS_A_LOOK = 50;
     private static final int CLUSTERS_A_LOOK = 250;
 
-    /** Users that were changed by hand are still set back within a heartbeat. */
+    /** A large fleet lengthens the interval by at most this factor, so that users changed by hand are still set back within a heartbeat. */
     private static final int MOST_FOR_A_FLEET = 3;
 
     private RestPace() {}

@@ -30,7 +30,7 @@ public final class RolloutLoop {
 
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
 
-    /** So many ValkeyConfigs can be written without keeping clusters from their turn for long. */
+    /** A step writes at most this many ValkeyConfigs, so that clusters are not woken late for their turn. */
     private static final int MOST_WRITES = 20;
 
     private final KubernetesPort kubernetes;

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Asks servers what they make of permissions. Servers of one image with the same modules say the same, so one of them is asked once. */
+/** Asks servers whether they accept ACL rules. Servers with the same image and modules agree, so only one of them is asked, once. */
 final class AclRuleCheck {
     /** If this many servers of a kind give no ruling, the next step tries again. */
     private static final int TRIES = 2;
@@ -80,7 +80,7 @@ final class AclRuleCheck {
         return List.copyOf(byRule.values());
     }
 
-    /** A rule may name a command of a module that a rolling update is about to bring. */
+    /** Returns the message for a refused ACL rule. The rule may name a command of a module that a rolling update is about to bring. */
     private Reason reason(Account account, Ruling.Refused refused, NodeName server) {
         if (awaitsModule(server)) {
             return AccessMessages.ruleAwaitsModules(account.name(), refused.rule());

@@ -117,7 +117,7 @@ final class TlsStep {
                 renewal.filter(TlsStep::isServerOnly).isPresent());
     }
 
-    /** A handshake does not show the root, whose end is an outage, too. So the chains come from the files. */
+    /** Returns the validity of the served certificate that expires first. It reads the files, because a handshake does not show the root CA. */
     private Optional<Validity> firstToExpire(Renewal files) {
         Set<String> served =
                 checks.values().stream().map(check -> check.served().serial()).collect(Collectors.toSet());

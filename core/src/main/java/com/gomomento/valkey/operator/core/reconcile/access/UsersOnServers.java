@@ -141,7 +141,7 @@ final class UsersOnServers {
         return proven;
     }
 
-    /** The server is not asked again soon unless it loads its file, because it has to build a large reply each time. */
+    /** Reports users that are too large to read. The server is not asked again soon unless it loads its file, because each reply is costly. */
     private void tellExcess(NodeName server, String why, Fingerprint file) {
         note(server, file, Optional.of(why));
         findings.because(AccessMessages.excessiveUsers(server, why));
@@ -252,7 +252,7 @@ final class UsersOnServers {
         });
     }
 
-    /** A change by hand may have let strangers in, so undoing it spares nobody. */
+    /** Keeps connections open where a change allows it. Undoing a change by hand spares no connection, because it may have let strangers in. */
     private void spare(
             SortedMap<NodeName, ServerUsers.Changes> changes,
             SortedMap<NodeName, ServerUsers> listed,
@@ -326,7 +326,7 @@ final class UsersOnServers {
                 String.join(",", changes.disconnect()));
     }
 
-    /** The names of users that somebody made by hand have any length. */
+    /** Shortens a list of user names for the log. Users that somebody made by hand can have names of any length. */
     private static String shortened(String names) {
         return names.length() <= LONGEST_NAMES ? names : names.substring(0, LONGEST_NAMES) + "...";
     }

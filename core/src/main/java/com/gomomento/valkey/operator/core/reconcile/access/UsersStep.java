@@ -142,7 +142,7 @@ final class UsersStep {
                 .toList();
     }
 
-    /** The users of such a server are never copied to others while a Service leads to them from outside. */
+    /** True if a user needs no password. Such a server's users are never copied to others while a Service exposes the cluster. */
     private static boolean letsAnybodyIn(ServerUsers server) {
         return server.accounts().stream().anyMatch(user -> user.logins().containsAll(List.of("on", "nopass")));
     }

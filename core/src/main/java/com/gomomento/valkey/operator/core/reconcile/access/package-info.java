@@ -1,2 +1,2 @@
-/** Keeps the users and certificates of running servers, between observation and plan. It uses no other room than {@code step}. */
+/** Keeps the users and certificates of running servers, between observation and plan. It uses no other sub-package than {@code step}. */
 package com.gomomento.valkey.operator.core.reconcile.access;

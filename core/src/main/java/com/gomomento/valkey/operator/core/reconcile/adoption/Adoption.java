@@ -67,7 +67,7 @@ public record Adoption(
     private static final String HOLD = Markers.PREFIX + "hold-adoption";
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
-    /** Returns when to go on; empty if the cluster is the planner's. */
+    /** Returns when to step again; empty if no adoption is under way, so that the planner takes over. */
     public Optional<Duration> step(ClusterKey key, Instant now) {
         return port.observe(key).flatMap(old -> {
             ClusterDeclaration cluster = old.declaration();
@@ -113,7 +113,7 @@ public record Adoption(
         };
     }
 
-    /** Nothing is written before it is known that successors can be made. */
+    /** Checks the spec and the TLS Secret before it writes anything, so that the adopted pods are sure to get successors. */
     private Optional<String> prepare(ClusterDeclaration cluster, AdoptionPort.Found found, Instant now) {
         if (SpecResolver.resolve(cluster, found.catalog(), zoneSpread)
                 instanceof Resolution.Unusable(String sentence)) {
@@ -189,7 +189,7 @@ public record Adoption(
                 .toList();
     }
 
-    /** A primary and those that follow it are a shard. Shards without slots come last, so they are the first to leave. */
+    /** Groups each primary and its replicas into a shard. Shards without slots come last, so they are the first to leave. */
     private static List<NodeRecord> seat(
             List<NodeRecord> running, Function<NodeRecord, Reachable> server, Set<NodeId> owners) {
         Function<NodeRecord, NodeId> primary =

@@ -1,2 +1,2 @@
-/** Adopts running clusters of v0.6, and gives them back. It uses no other room than {@code step}. */
+/** Adopts running clusters of v0.6, and gives them back. It uses no other sub-package than {@code step}. */
 package com.gomomento.valkey.operator.core.reconcile.adoption;

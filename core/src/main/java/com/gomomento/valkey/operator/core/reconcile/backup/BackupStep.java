@@ -64,7 +64,7 @@ public final class BackupStep {
         }
     }
 
-    /** An outdated cache could lack a loss of data or a longer retention, or could stop the mover of a newer attempt. */
+    /** True if an action needs confirmed inputs. A stale cache could miss a data loss or a longer retention, or stop a newer attempt's mover. */
     private static boolean needsFreshInputs(BackupAction action) {
         return switch (action) {
             case BackupAction.WriteStatus write -> write.backup().isGood();

@@ -86,7 +86,7 @@ public final class AutoscalingStep {
             Instant now) {
         int shards = declaration(cluster).shards();
         if (cluster.scale().filter(scale -> scale.shards() == shards).isEmpty()) {
-            // CPU gets another try at the new size. A cache would only fill it.
+            // Forget what the last CPU scaling did. Keep the findings on memory: a cache fills any size.
             Findings kept =
                     cluster.scale().map(Scale::findings).orElse(Findings.NONE).withBefore(Optional.empty());
             return new Autoscaler.Outcome(new Decision.Change(shards, "minShards and maxShards ask for it"), kept);

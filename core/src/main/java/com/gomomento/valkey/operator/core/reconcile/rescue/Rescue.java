@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * again at the replica.
  */
 final class Rescue implements FailoverPort.HangUp {
-    /** The first looks follow each other this fast. The kernel closes the sockets of a dead process within some milliseconds. */
+    /** The first checks follow each other this fast. The kernel closes the sockets of a dead process within some milliseconds. */
     private static final Duration SOON = Duration.ofMillis(2);
 
     /** After an order, the replica needs a moment to be elected. */
@@ -48,7 +48,7 @@ final class Rescue implements FailoverPort.HangUp {
     private Optional<Suspect> known = Optional.empty();
     private Instant orderedAt = Instant.EPOCH;
 
-    /** {@code suspect} may have to wait for silent servers, so it is called once, and only when the sign alone does not decide. */
+    /** {@code suspect} may have to wait for silent servers, so it is called once, and only if the primary's ports alone do not decide. */
     Rescue(Context context, FailoverPort port, NodeName name, Supplier<Suspect> suspect) {
         this.context = context;
         this.port = port;
@@ -87,7 +87,7 @@ final class Rescue implements FailoverPort.HangUp {
     }
 
     /**
-     * Acts once on the word of the primary's kubelet. If no vote is possible, the planner lets a replica take over.
+     * Acts once on the kubelet's report that the primary has ended. If no vote is possible, the planner lets a replica take over.
      *
      * @return true if an election may have begun
      */
@@ -99,7 +99,7 @@ final class Rescue implements FailoverPort.HangUp {
         return false;
     }
 
-    /** Returns the pause before the next look. It grows with the time that has passed, so that a false alarm costs little. */
+    /** Returns the pause before the next check. It grows with the time that has passed, so that a false alarm costs little. */
     private Optional<Duration> again(Duration least) {
         Duration passed = Duration.between(begunAt, context.now());
         Duration pause = passed.dividedBy(4);
@@ -112,7 +112,7 @@ final class Rescue implements FailoverPort.HangUp {
         Suspect primary = known.orElseGet(suspect);
         known = Optional.of(primary);
         Instant askedAt = context.now();
-        // A question to a server that has just ended can take a second. Its ports tell that at once.
+        // Querying a server that has just ended can take a second. Its closed ports show the end at once.
         SortedMap<NodeName, Listening> ports = new TreeMap<>(
                 port.listening(context.targets(primary.siblings().size() > 1 ? primary.siblings() : Set.of())));
         ports.values().removeIf(listening -> !listening.refused());
@@ -127,7 +127,7 @@ final class Rescue implements FailoverPort.HangUp {
 
     private void order(ValkeyAction.Failover failover) {
         orderedAt = context.now();
-        // Any other result shows at the next look.
+        // Any other result shows at the next check.
         if (ActionJournal.wasIssued(port.elect(context.target(failover.node()), failover))) {
             context.journal()
                     .record(ActionJournal.ofFailover(

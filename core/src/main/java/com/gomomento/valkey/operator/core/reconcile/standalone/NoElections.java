@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The means for failovers where nobody can vote. Only the ports of servers can be tried; the planner promotes on the kubelet's word. */
+/** The failover port for standalone servers, which hold no elections. It only probes ports; the planner promotes on the kubelet's report. */
 record NoElections(FailoverPort port) implements FailoverPort {
     @Override
     public void hold(ClusterKey cluster, List<ValkeyPort.Target> servers, Function<NodeName, HangUp> hungUp) {

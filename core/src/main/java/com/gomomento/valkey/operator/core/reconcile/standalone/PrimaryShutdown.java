@@ -10,19 +10,19 @@ import java.time.InstantSource;
 import java.util.function.Predicate;
 
 /**
- * Ends a living primary once its heir has every write. A primary is never demoted: its clients would stay connected and get errors, and
+ * Ends a living primary once the chosen replica has every write. A primary is never demoted: its clients would stay connected and get errors, and
  * some workers exit on those.
  *
- * <p>No step relies on time. The pause only tests whether the heir keeps up, and ends by itself if the operator dies. The primary takes
- * writes again until it has begun to shut down, so the heir is compared with it once more after that.
+ * <p>No step relies on time. The pause only tests whether the replica keeps up, and ends by itself if the operator dies. The primary takes
+ * writes again until it has begun to shut down, so the replica is compared with it once more after that.
  */
 final class PrimaryShutdown {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
-    /** The heir gets this long to receive what it lacks. */
+    /** The replica gets this long to receive what it lacks. */
     private static final Duration CATCHING_UP = Duration.ofSeconds(2);
 
-    /** The command to shut down comes on a connection of its own, so a look may overtake it. */
+    /** How often to check that the shutdown has begun. The command uses a connection of its own, so a check may overtake it. */
     private static final int LOOKS_FOR_SHUTDOWN = 10;
 
     private final StandalonePort.Session primary;
@@ -83,7 +83,7 @@ final class PrimaryShutdown {
         return await(replica -> !isLinked(replica));
     }
 
-    /** Each look takes a round trip, which is pause enough. Without its link, the heir would not change any more. */
+    /** Polls the replica until it meets the goal, or has lost its link and can't change any more. Each round trip is pause enough. */
     private boolean await(Predicate<StandaloneReport.Answer> goal) {
         Instant end = clock.instant().plus(CATCHING_UP);
         while (heir.look() instanceof StandaloneReport.Answer replica) {

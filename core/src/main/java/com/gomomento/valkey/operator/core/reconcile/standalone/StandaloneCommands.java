@@ -58,7 +58,7 @@ final class StandaloneCommands {
             case ValkeyAction.BumpEpoch _ when !isPrimary(action.nodeId()) -> new ActionResult.AlreadyDone();
             case ValkeyAction.Failover _, ValkeyAction.ClaimSlots _, ValkeyAction.BumpEpoch _ ->
                 unknownPrimary(target).orElseGet(() -> promote(session, target, action));
-            // All servers have the same view, which lists no one that is gone.
+            // All servers have the same view, and it lists no server that is gone.
             case ValkeyAction.Meet _, ValkeyAction.Forget _ -> new ActionResult.AlreadyDone();
             case ValkeyAction.MoveSlots _, ValkeyAction.CloseSlots _ ->
                 new ActionResult.Rejected("standalone servers have no slots");
@@ -72,7 +72,7 @@ final class StandaloneCommands {
                 .isPresent();
     }
 
-    /** A server copies only the primary that the Service names. Any other may yet lose against one with the same term. */
+    /** Makes a server replicate, but only from the primary that the Service names. Another primary may yet lose to a rival with the same term. */
     private ActionResult follow(StandalonePort.Session session, ValkeyAction.Replicate action) {
         Lineage lineage = known.lineage();
         if (!isPrimary(action.primary()) || !lineage.isRouted()) {

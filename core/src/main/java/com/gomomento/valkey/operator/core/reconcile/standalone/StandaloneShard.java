@@ -92,7 +92,7 @@ public final class StandaloneShard implements ValkeyPort {
         }
     }
 
-    /** A former primary may have the last copy of the data, until the Service leads to another one that answers. */
+    /** Returns the former primaries to stop; none until the Service leads to a new one that answers, because they may have the last copy. */
     private List<StandaloneServer> superseded() {
         Lineage lineage = known.lineage();
         return lineage.isRouted() && lineage.primary().isPresent() ? lineage.superseded() : List.of();

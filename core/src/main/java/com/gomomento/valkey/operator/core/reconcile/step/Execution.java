@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Runs the actions of one plan, batch by batch. {@link FinalCheck} has the last word on those that may have become harmful. */
+/** Runs the actions of one plan, batch by batch. {@link FinalCheck} may drop those that may have become harmful. */
 public final class Execution {
     private final Context context;
     private final KubernetesPort kubernetes;
@@ -74,7 +74,7 @@ public final class Execution {
         return batch.stream().map(kind::cast).toList();
     }
 
-    /** If another operator has just lent memory to a pod, the note of that must stay. Otherwise nothing would take the memory back. */
+    /** Runs writes to Kubernetes. A resize note is cleared only on an unchanged pod, or memory that another operator has just lent would stay. */
     private void write(List<KubernetesAction> batch) {
         List<KubernetesAction> others = new ArrayList<>();
         for (KubernetesAction action : batch) {
@@ -90,7 +90,7 @@ public final class Execution {
         collect(others, kubernetes.execute(cluster, others));
     }
 
-    /** With an outdated spec, a Service would be opened again while another operator lets clients in without a password. */
+    /** Exposes a Service only on confirmed inputs. A stale spec could reopen it while another operator lets clients in without a password. */
     private void writeForClients(List<ClientAction> batch) {
         List<ClientAction> outdated = batch.stream()
                 .filter(action -> exposes(action) && !gate.isOpenOnFreshInputs())
@@ -113,7 +113,7 @@ public final class Execution {
                         .isEmpty();
     }
 
-    /** Deletes one pod after the other, because the last look at the servers gets old while the API server lets a deletion wait. */
+    /** Deletes one pod after the other, because the final check of the servers goes stale while the API server delays a deletion. */
     private void delete(List<KubernetesAction.DeletePod> deletions) {
         for (KubernetesAction.DeletePod deletion : deletions) {
             List<ActionResult> outcome = FinalCheck.refusal(deletion, observation, context.targets(), context.valkey())

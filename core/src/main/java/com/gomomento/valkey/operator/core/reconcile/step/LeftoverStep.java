@@ -22,7 +22,7 @@ public final class LeftoverStep {
 
     private LeftoverStep() {}
 
-    /** Returns when to step again; empty if the cluster is the planner's. */
+    /** Returns when to step again; empty if no leftover is in the way, so that the planner takes over. */
     public static Optional<Duration> run(
             KubernetesPort kubernetes, KubernetesPort.Present present, Journal journal, Instant now) {
         ClusterDeclaration cluster = present.declaration();
@@ -64,7 +64,7 @@ public final class LeftoverStep {
                 ActionJournal.of(Journal.Level.INFO, key, "operator.controller", message, "object", object.words()));
     }
 
-    /** A status that was restored with the cluster keeps what it says of lost data, backups and restores. */
+    /** Returns the status during the wait. A status that was restored with the cluster keeps what it says of lost data, backups and restores. */
     private static ClusterStatus status(KubernetesPort.Present present, String message) {
         ClusterDeclaration cluster = present.declaration();
         ClusterState state = cluster.formedAt().isPresent() ? ClusterState.UPDATING : ClusterState.CREATING;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** What the ports have answered to the actions of one plan. */
 public record Results(SequencedMap<Action, ActionResult> byAction) {
-    /** After a change, look at once whether it took effect. The short pause lets watches bring what others did meanwhile. */
+    /** After a change, check at once whether it took effect. The short pause lets watches bring what others did meanwhile. */
     private static final Duration AFTER_CHANGE = Duration.ofMillis(10);
 
     /** An action that found nothing to do was planned on an old view. This gives the view time to catch up. */

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 
 /**
  * Asks servers how much data their slots hold. The answer has a line for each slot, so it is asked for once, when slots are uneven
- * by number. That is so when shards come or go, and after an earlier share-out by memory.
+ * by number. That is so when shards come or go, and after an earlier resharding by memory.
  */
 public final class SlotSurvey {
 
     /**
-     * With less than this in use, no server is worth a question. One without keys uses 3 MiB, and 10 MiB more if it has replicas.
+     * Slot sizes are asked for only if a server uses this much memory. An empty server uses 3 MiB, and 10 MiB more if it has replicas.
      */
     private static final long WORTH_ASKING = 16 << 20;
 
@@ -66,7 +66,7 @@ public final class SlotSurvey {
     }
 
     /**
-     * Returns the ledger of a step without its sizes, if the step's plan would begin a share-out with sizes from an earlier step. Somebody
+     * Returns the ledger of a step without its sizes, if the step's plan would begin a resharding with sizes from an earlier step. Somebody
      * else has then moved slots. If that is an operator with other sizes, the two would undo each other's moves for ever.
      */
     public static Optional<Ledger> withoutOldSizes(Ledger before, Ledger planned) {

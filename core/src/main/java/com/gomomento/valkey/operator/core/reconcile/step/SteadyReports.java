@@ -16,7 +16,7 @@ import java.util.SortedMap;
 /** Tells whether servers say the same as before, apart from what the usual traffic of clients changes. */
 public final class SteadyReports {
 
-    /** Amounts may differ by one part in so many. */
+    /** Amounts count as equal if they differ by at most 1/50. */
     private static final int PARTS = 50;
 
     private static final long FEW_BYTES = 1 << 20;
@@ -74,7 +74,7 @@ public final class SteadyReports {
                 && isNear(before.residentBytes(), now.residentBytes());
     }
 
-    /** The memory for a full sync is estimated from the rates, so the ledger must not keep those of a much quieter time. */
+    /** True if the load has not risen much. The memory for a full sync is estimated from these rates, so the ledger's must not be far too low. */
     private static boolean holds(Load before, Load now) {
         return before.fork().equals(now.fork())
                 && now.commandsPerSecond() <= before.commandsPerSecond() * 3 / 2 + FEW_COMMANDS_A_SECOND

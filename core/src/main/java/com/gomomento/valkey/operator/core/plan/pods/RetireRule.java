@@ -135,6 +135,10 @@ public final class RetireRule implements Rule.Repair {
     }
 
     private static void retireSurplus(Shard shard, Situation situation, Draft draft) {
+        // The pod that starts from a displaced volume is a second primary, not a surplus replica.
+        if (draft.volumes().recovers(shard.id())) {
+            return;
+        }
         for (Seat seat : Removal.surplus(shard, situation)) {
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation)

@@ -126,7 +126,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (shard.owner().isEmpty()) {
             boolean drained = situation.cluster().servedSlots().equals(SlotSet.ALL)
                     && !situation.slotsMove()
-                    && witnesses.stream().noneMatch(Member::awaitsDisk);
+                    && witnesses.stream().allMatch(owner -> !owner.hasVolume() || owner.isOnDisk());
             return drained ? Optional.empty() : Optional.of("other shards serve all slots");
         }
         Member owner = shard.owner().get();

@@ -254,15 +254,19 @@ public final class BlastRadius extends Invariant {
                 || processes.stream().anyMatch(process -> !process.server().answers())) {
             return true;
         }
-        Optional<Roster.Instance> primary =
-                processes.stream().filter(BlastRadius::owns).findFirst();
-        return primary.isPresent()
+        // A shard has a second primary with other slots after its displaced volume has started.
+        List<Roster.Instance> owners =
+                processes.stream().filter(BlastRadius::owns).toList();
+        List<SlotSet> slots =
+                owners.stream().map(owner -> Truth.ownSlots(owner.server())).toList();
+        return !owners.isEmpty()
+                && SlotSet.union(slots).size()
+                        == slots.stream().mapToInt(SlotSet::size).sum()
                 && processes.stream()
-                        .filter(process -> !process.equals(primary.get())
-                                && earlier.members().contains(process.podUid()))
-                        .allMatch(process ->
-                                process.server().inSyncWith(primary.get().server())
-                                        || wasCutOffInSync(process, primary.get()));
+                        .filter(process -> !owns(process) && earlier.members().contains(process.podUid()))
+                        .allMatch(process -> owners.stream()
+                                .anyMatch(primary -> process.server().inSyncWith(primary.server())
+                                        || wasCutOffInSync(process, primary)));
     }
 
     /** True if a replica had recovered from the disruption, and only a later fault of the network keeps it from its primary. */

@@ -93,6 +93,7 @@ public record ClusterDeclaration(
      * @deprecated use {@link #builder}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
     public ClusterDeclaration(
             ClusterKey key,
             String uid,

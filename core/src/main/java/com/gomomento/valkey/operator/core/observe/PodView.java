@@ -79,6 +79,7 @@ public record PodView(
      * @deprecated use {@link #builder}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
     public PodView(
             NodeName name,
             String uid,

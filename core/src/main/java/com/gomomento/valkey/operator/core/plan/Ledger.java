@@ -120,6 +120,7 @@ public record Ledger(
      * @deprecated use {@link #toBuilder} of {@link #EMPTY}
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Callers are to use the builder, not the longer constructor.
     public Ledger(
             String cluster,
             Optional<ClusterSpec> lastGood,

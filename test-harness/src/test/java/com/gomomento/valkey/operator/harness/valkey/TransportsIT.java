@@ -108,7 +108,8 @@ class TransportsIT {
                 .getFirst();
 
         assertThat(own.equals(ofFailovers)).isEqualTo(transport == Transport.SOCKET);
-        assertThat(ask("CLIENT", "INFO").toString().contains("lib-name=valkey-operator"))
+        // Only GLIDE tells the server a version.
+        assertThat(ask("CLIENT", "INFO").toString().matches("(?s).*lib-ver=\\S.*"))
                 .isEqualTo(transport == Transport.GLIDE);
     }
 

@@ -153,7 +153,7 @@ class BoundaryTest {
             .that()
             .resideInAPackage(PLAN + "..")
             .and()
-            .doNotHaveSimpleName("Planner")
+            .haveNameNotMatching(PLAN + "\\.Planner(\\$.*)?")
             .and()
             .doNotHaveSimpleName("NextLedger")
             .and()

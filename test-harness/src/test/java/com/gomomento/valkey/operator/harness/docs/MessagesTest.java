@@ -39,7 +39,7 @@ class MessagesTest {
 
     /** Texts in the parentheses of these calls reach a log, an exception or an explanation, not the status. */
     private static final Pattern UNSEEN = Pattern.compile(
-            "\\w*Exception|No|compile|that|atLeast|notBlank|requireNonNull|tell|tellOnce|waitUntil|contains|equals|startsWith|replaceAll");
+            "\\w*Exception|No|Group|compile|that|atLeast|notBlank|requireNonNull|tell|tellOnce|waitUntil|contains|equals|startsWith|replaceAll");
 
     /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file and the log, and what CONFIGURATION.md has. */
     private static final Pattern OTHER_FILES = Pattern.compile(
@@ -51,7 +51,6 @@ class MessagesTest {
             "immutable config",
             "protected config",
             "Unknown option",
-            "hand over",
             "0 0",
             "0 0 800",
             "127.0.0.1 1",

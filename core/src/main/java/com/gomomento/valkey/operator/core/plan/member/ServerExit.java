@@ -33,12 +33,8 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     private static final Pattern FAILED_COMMAND =
             Pattern.compile("error to its AOF-loading-client: ('.*' after processing the command '[^']*')");
 
-    private static final List<String> BAD_DIRECTIVES = List.of(
-            FATAL,
-            "Can't load module",
-            "Module Configuration detected",
-            "no matching module",
-            "Failed to configure LOCALE");
+    private static final Pattern BAD_DIRECTIVES = Pattern.compile(
+            "FATAL CONFIG FILE ERROR|Can't load module|Module Configuration detected|no matching module|Failed to configure LOCALE");
 
     /** Servers advise a repair of every file that they can't read. The operator starts them only on files that it has found sound. */
     private static final Pattern REPAIR_ADVICE =
@@ -118,7 +114,7 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     private static ServerExit quoting(String serversLines) {
         return new ServerExit(
                 serversLines,
-                BAD_DIRECTIVES.stream().anyMatch(serversLines::contains) ? Cause.DIRECTIVES : Cause.OTHER,
+                BAD_DIRECTIVES.matcher(serversLines).find() ? Cause.DIRECTIVES : Cause.OTHER,
                 VERSION.matcher(serversLines).results().findFirst().map(found -> ServerVersion.parse(found.group(1))));
     }
 

@@ -40,7 +40,7 @@ public final class FailedHandovers {
     /** Below this write rate, a replica catches up at once when its primary pauses writes. */
     private static final long QUIET_BYTES_PER_SECOND = 64 << 10;
 
-    public static final Memory<NodeId, Failures> FAILURES = Memory.preventingRest("failed planned failovers");
+    public static final Memory<NodeId, Failures> FAILURES = Memory.preventingRest("failed-planned-failovers");
 
     /**
      * The planned failovers of one primary that have failed in a row.

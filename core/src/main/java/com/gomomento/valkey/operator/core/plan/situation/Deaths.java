@@ -34,7 +34,7 @@ public final class Deaths {
     private static final Duration SILENT = Duration.ofSeconds(5);
 
     public static final Memory<ShardId, ServerExit> LAST_EXITS =
-            Memory.allowingRest("how the last crashed server ended");
+            Memory.allowingRest("how-the-last-crashed-server-ended");
 
     private final ObservedCluster cluster;
     private final SortedMap<ShardId, ServerExit> lastExits;

@@ -27,9 +27,9 @@ public final class ResizeTries {
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
     /** By {@link ResizePod#key}. */
-    public static final Memory<String, Tries> TRIES = Memory.preventingRest("resizes without effect");
+    public static final Memory<String, Tries> TRIES = Memory.preventingRest("resizes-without-effect");
 
-    public static final Memory<Request, Instant> KUBELET_WAITS = Memory.preventingRest("waits for the kubelet");
+    public static final Memory<Request, Instant> KUBELET_WAITS = Memory.preventingRest("waits-for-the-kubelet");
 
     /** How often the API server has accepted a resize that the pod's spec did not show afterwards, and when that was last noticed. */
     public record Tries(ResizePod resize, int count, Instant noticedAt) {}

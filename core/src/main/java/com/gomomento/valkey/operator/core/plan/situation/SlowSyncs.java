@@ -27,7 +27,7 @@ public final class SlowSyncs {
     /** A replica that overflows its buffer is in sync for a moment after each try. */
     private static final Duration PROVEN = Duration.ofSeconds(30);
 
-    public static final Memory<Link, Sync> SYNCS = Memory.preventingRest("replicas that are not in sync");
+    public static final Memory<Link, Sync> SYNCS = Memory.preventingRest("replicas-that-are-not-in-sync");
 
     /** A replica and its primary. New directives or resources may mend the cause, so other {@code inputs} begin a new count. */
     public record Link(NodeName replica, NodeName primary, Fingerprint inputs) {

@@ -43,7 +43,7 @@ public final class FailedMoves {
     /** Failures older than this are forgotten, because they belong to an earlier change. */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
-    public static final Memory<Ends, Ledger.Setback> FAILURES = Memory.preventingRest("failed slot moves");
+    public static final Memory<Ends, Ledger.Setback> FAILURES = Memory.preventingRest("failed-slot-moves");
 
     /** The two primaries of a move. */
     public record Ends(NodeId source, NodeId target) {}

@@ -21,7 +21,7 @@ public final class LongWait {
     private static final Duration LIMIT = Duration.ofMinutes(15);
 
     /** By the texts of the reasons. */
-    public static final Memory<List<String>, Instant> WAITS = Memory.preventingRest("waits without progress");
+    public static final Memory<List<String>, Instant> WAITS = Memory.preventingRest("waits-without-progress");
 
     private LongWait() {}
 

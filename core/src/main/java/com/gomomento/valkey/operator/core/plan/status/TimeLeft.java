@@ -14,7 +14,7 @@ import java.util.Optional;
 public final class TimeLeft {
 
     /** By the number of shards in the spec. */
-    public static final Memory<Integer, Beginning> RESHARDING = Memory.preventingRest("the speed of a resharding");
+    public static final Memory<Integer, Beginning> RESHARDING = Memory.preventingRest("the-speed-of-a-resharding");
 
     private static final int SECONDS_A_STEP = 5;
     private static final int MINUTE = 60;

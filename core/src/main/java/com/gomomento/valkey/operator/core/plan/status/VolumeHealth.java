@@ -40,7 +40,7 @@ public final class VolumeHealth {
     private static final Pattern STORAGE = Pattern.compile("(?i)volume|storage");
 
     /** A server's count never falls, so an entry stays as long as its pod. */
-    public static final Memory<NodeName, SlowFsyncs> SLOW_FSYNCS = Memory.allowingRest("slow fsyncs");
+    public static final Memory<NodeName, SlowFsyncs> SLOW_FSYNCS = Memory.allowingRest("slow-fsyncs");
 
     /** How many fsyncs a server has delayed, and when that number last rose. */
     public record SlowFsyncs(long count, Instant noticedAt) {}

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The sentences for a move key by key that has harmed clients. An executor gives one as the reason of its result. The planner
- * recognizes it and notes it on the pods, so that no operator repeats the move unchanged.
+ * turns it into values and stores those on the pods, so that no operator repeats the move unchanged.
  */
 public final class MoveHarm {
 

@@ -103,6 +103,36 @@ class HarmfulMovesTest {
     }
 
     @Test
+    void whatIsStoredHoldsWhateverTheSentenceSays() {
+        String note = "at=1,count=1,cpu=1000,memory=0,timeout=5000: other words {lost=";
+        annotate(
+                source, Map.of(MoveHarm.ANNOTATION, note + "false,slot=9000,database=0,bytes=52428800,key=\"large\"}"));
+        assertThat(heldAfter(0)).contains(LARGE);
+        annotate(source, Map.of(MoveHarm.ANNOTATION, note + "true}"));
+        assertThat(after(0).status().message()).contains("resharding has stopped, because other words; read");
+    }
+
+    @Test
+    void theSentencesThatEarlierReleasesStoredStillHold() {
+        String note = "at=1,count=1,cpu=1000,memory=0,timeout=5000: ";
+        annotate(
+                source,
+                Map.of(
+                        MoveHarm.ANNOTATION,
+                        note + "key \"large\" (50 MiB, slot 9000, database 0) blocked a for 4.0 s: IOERR"));
+        assertThat(heldAfter(0)).contains(LARGE);
+        annotate(source, Map.of(MoveHarm.ANNOTATION, note + "3 of 40 keys that left a are missing on b"));
+        assertThat(after(0).status().message()).contains("resharding has stopped");
+    }
+
+    @Test
+    void aKeyWhoseNameLooksLikeTheStoredValuesStaysAName() {
+        KeySize odd = new KeySize(9000, 0, KeySize.printable("a {lost=true} \"}"), 50 << 20, 0);
+        blocks(odd);
+        assertThat(heldAfter(86_400)).contains(odd);
+    }
+
+    @Test
     void aSpoiledNoteHoldsNothing() {
         annotate(source, Map.of(MoveHarm.ANNOTATION, "at=1,count=0,cpu=0,memory=0,timeout=0: x"));
         assertThat(heldAfter(0)).isEmpty();

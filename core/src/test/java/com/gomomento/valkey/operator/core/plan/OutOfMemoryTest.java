@@ -2,12 +2,14 @@ package com.gomomento.valkey.operator.core.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -143,6 +145,33 @@ class OutOfMemoryTest {
         assertThat(told(anew.plan().status(), "DataLost").orElseThrow())
                 .startsWith("all pods were lost with their data")
                 .contains("; " + sentence(scene.node(0, 0), KILLED_AT, "") + ADVICE);
+    }
+
+    @Test
+    void whatAnotherReleaseHasPublishedInOtherWordsIsNeitherLostNorRepeated() {
+        Scene scene = Scene.active(3, 1);
+        SceneNode victim = scene.node(1, 1);
+        killed(victim, KILLED_AT);
+        String kill = "at " + KILLED_AT + ", the kernel ended " + victim.name;
+        String loss = "some keys are gone; confirm with " + Markers.PREFIX + "acknowledge-data-loss=17";
+        ClusterStatus then = new ClusterStatus(
+                ClusterState.ACTIVE,
+                "",
+                1,
+                List.of(
+                        new ClusterStatus.Condition("OutOfMemory", true, "NodeKilled", kill + "; buy memory"),
+                        new ClusterStatus.Condition("DataLost", true, "NoCopyLeft", loss)),
+                3,
+                List.of(),
+                6,
+                6,
+                16_384,
+                Optional.empty(),
+                "cache:6379");
+
+        ClusterStatus now = scene.plan(then).status();
+        assertThat(told(now, "OutOfMemory")).contains(kill + ADVICE);
+        assertThat(told(now, "DataLost")).contains(loss);
     }
 
     @Test

@@ -12,11 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +21,13 @@ import java.util.stream.Stream;
 /**
  * The servers that the kernel killed within the last 24 h because their containers were out of memory.
  *
- * <p>A killed pod is deleted within seconds. From then on, only the condition {@code OutOfMemory} tells of it. So the condition's
- * message is also the memory: each step reads the kills from the published message, and writes them again.
+ * <p>A killed pod is deleted within seconds. From then on, only the condition {@code OutOfMemory} tells of it, so each step carries
+ * the clauses of the published message over. It looks up only the time and the pod's name in a clause, so the wording is free to change.
  *
  * @param all the latest, latest first
  * @param unpublished those of {@code all} that the published status does not have yet
  */
-public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
+public record MemoryKills(List<Kill> all, List<KilledPod> unpublished) {
 
     private static final Duration TOLD_FOR = Duration.ofHours(24);
 
@@ -39,43 +36,52 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
 
     private static final String BREAK = "; ";
     private static final String ADVICE = "raise resources.memory or lower maxmemory";
-    private static final String KILLED = " ran out of memory and was killed at ";
-    private static final Pattern SENTENCE = Pattern.compile("\\w+\\s(\\S+)" + KILLED + "(\\S+Z)(?:: (.*))?");
+    private static final Pattern TIME = Pattern.compile("\\d{4}-[\\d-]+T[\\d:.]+Z");
+
+    /** A clause of the message, and the time that it names. */
+    public record Kill(Instant at, String clause) {
+
+        private boolean isOf(NodeName pod) {
+            return List.of(clause.split("[\\s:,]")).contains(pod.value());
+        }
+    }
 
     /**
-     * A killed server.
+     * A pod that Kubernetes still shows as killed.
      *
      * @param facts its limit, what its data used when last seen, and its maxmemory, as far as they are known
      */
-    public record Kill(NodeName node, Instant at, String facts) {
+    public record KilledPod(NodeName name, Instant at, String facts) {
 
-        private String sentence() {
-            return "pod " + node + KILLED + at + (facts.isEmpty() ? "" : ": " + facts);
+        private Kill kill() {
+            return new Kill(
+                    at,
+                    "pod " + name + " ran out of memory and was killed at " + at
+                            + (facts.isEmpty() ? "" : ": " + facts));
         }
     }
 
     static MemoryKills of(ObservedCluster cluster) {
-        if (cluster.published().flatMap(ClusterStatus::memoryKills).isEmpty()
-                && cluster.kubernetes().pods().values().stream().noneMatch(ServerExit::outOfMemory)) {
-            return new MemoryKills(List.of(), List.of());
-        }
-        Map<NodeName, Kill> kills = new LinkedHashMap<>();
-        cluster.published().flatMap(ClusterStatus::memoryKills).map(MemoryKills::read).stream()
-                .flatMap(List::stream)
-                .forEach(kill -> kills.put(kill.node(), kill));
-        List<Kill> seen = cluster.kubernetes().pods().values().stream()
-                .filter(pod -> ServerExit.outOfMemory(pod) && !kills.containsKey(pod.name()))
+        List<Kill> published = cluster.published()
+                .flatMap(ClusterStatus::memoryKills)
+                .map(MemoryKills::clauses)
+                .orElse(List.of());
+        List<KilledPod> seen = cluster.kubernetes().pods().values().stream()
+                .filter(pod ->
+                        ServerExit.outOfMemory(pod) && published.stream().noneMatch(kill -> kill.isOf(pod.name())))
                 .map(pod -> seen(pod, cluster))
+                .sorted(Comparator.comparing(KilledPod::at).reversed())
                 .toList();
-        List<Kill> all = Stream.concat(kills.values().stream(), seen.stream())
+        List<Kill> all = Stream.concat(published.stream(), seen.stream().map(KilledPod::kill))
                 .filter(kill -> kill.at().plus(TOLD_FOR).isAfter(cluster.now()))
                 .sorted(Comparator.comparing(Kill::at).reversed())
                 .limit(MAX_TOLD)
                 .toList();
-        return new MemoryKills(all, all.stream().filter(seen::contains).toList());
+        return new MemoryKills(
+                all, seen.stream().filter(pod -> all.contains(pod.kill())).toList());
     }
 
-    private static Kill seen(PodView pod, ObservedCluster cluster) {
+    private static KilledPod seen(PodView pod, ObservedCluster cluster) {
         Optional<MemoryUse> use = Optional.ofNullable(cluster.ledger().memory().get(pod.name()));
         String facts = Stream.of(
                         ServerConfig.limits(pod)
@@ -87,25 +93,20 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", "));
         Instant at = pod.exit().flatMap(PodView.Exit::at).orElse(cluster.now());
-        return new Kill(pod.name(), at, facts);
+        return new KilledPod(pod.name(), at, facts);
     }
 
-    /** Reads what {@link #message} wrote. Whatever somebody else put there is left out. */
-    private static List<Kill> read(String message) {
+    /** Returns the clauses that name a time. The advice at the end of the message names none. */
+    private static List<Kill> clauses(String message) {
         return Arrays.stream(message.split(BREAK))
-                .map(SENTENCE::matcher)
-                .filter(Matcher::matches)
-                .flatMap(parts -> read(parts).stream())
+                .flatMap(clause -> time(clause).map(at -> new Kill(at, clause)).stream())
                 .toList();
     }
 
-    private static Optional<Kill> read(Matcher parts) {
+    private static Optional<Instant> time(String clause) {
         try {
-            return Optional.of(new Kill(
-                    new NodeName(parts.group(1)),
-                    Instant.parse(parts.group(2)),
-                    Optional.ofNullable(parts.group(3)).orElse("")));
-        } catch (IllegalArgumentException | DateTimeException e) {
+            return TIME.matcher(clause).results().findFirst().map(time -> Instant.parse(time.group()));
+        } catch (DateTimeException e) {
             // Somebody has edited the status.
             return Optional.empty();
         }
@@ -118,9 +119,8 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
 
     /** Returns the message for one server, or "" if it was not killed. The text is appended to a sentence about the lost data. */
     public String causeAt(Optional<NodeName> node) {
-        return cause(all.stream()
-                .filter(kill -> node.equals(Optional.of(kill.node())))
-                .toList());
+        return cause(
+                all.stream().filter(kill -> node.filter(kill::isOf).isPresent()).toList());
     }
 
     /** Like {@link #causeAt}, for all servers that were killed from this time on. */
@@ -135,6 +135,6 @@ public record MemoryKills(List<Kill> all, List<Kill> unpublished) {
     private static Optional<String> message(List<Kill> kills) {
         return kills.isEmpty()
                 ? Optional.empty()
-                : Optional.of(kills.stream().map(Kill::sentence).collect(Collectors.joining(BREAK)) + BREAK + ADVICE);
+                : Optional.of(kills.stream().map(Kill::clause).collect(Collectors.joining(BREAK)) + BREAK + ADVICE);
     }
 }

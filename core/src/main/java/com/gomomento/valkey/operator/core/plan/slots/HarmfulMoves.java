@@ -55,7 +55,7 @@ final class HarmfulMoves {
         }
         for (Member source : situation.members().values()) {
             unnoted(source, situation).ifPresent(note -> {
-                if (MoveHarm.isLoss(note.sentence())) {
+                if (note.lost()) {
                     draft.lost(note.sentence());
                 }
                 for (Member mate : situation.shardOf(source).standing()) {
@@ -80,7 +80,7 @@ final class HarmfulMoves {
                 slots,
                 MoveSlots.Method.KEY_BY_KEY,
                 inForce(source, situation)
-                        .flatMap(note -> MoveHarm.key(note.sentence()))
+                        .flatMap(HarmNote::key)
                         .map(limits::withHarmful)
                         .orElse(limits));
     }
@@ -103,7 +103,7 @@ final class HarmfulMoves {
 
     /** Tells users if no further slot may leave this member's shard, and returns whether that is so. */
     static boolean hasStopped(Member source, Situation situation, Draft draft) {
-        Optional<HarmNote> loss = latest(source, situation).filter(note -> MoveHarm.isLoss(note.sentence()));
+        Optional<HarmNote> loss = latest(source, situation).filter(HarmNote::lost);
         loss.ifPresent(note -> draft.because(
                 Reason.Kind.BLOCKED,
                 "resharding has stopped, because " + note.sentence()
@@ -148,7 +148,7 @@ final class HarmfulMoves {
                 + noted.filter(note -> note.retryAt().plus(RECENT).isAfter(at))
                         .map(HarmNote::count)
                         .orElse(0);
-        return Optional.of(new HarmNote(at, count, limits(situation), refusal.reason()));
+        return Optional.of(HarmNote.of(at, count, limits(situation), refusal.reason()));
     }
 
     /**

@@ -8,11 +8,15 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The message of the condition {@code DataLost}. Users may see it late, so it stays until they acknowledge it. */
+/**
+ * The message of the condition {@code DataLost}. Users may see it late, so it stays until they acknowledge it.
+ *
+ * <p>The message is a list of clauses. Each step carries the published ones over as they are. The last clause ends with the annotation
+ * that acknowledges the others, and nothing else in a clause is looked up, so the wording is free to change.
+ */
 final class DataLoss {
 
     private static final String ACKNOWLEDGE = Markers.PREFIX + "acknowledge-data-loss";
-    private static final String HOW = "; to acknowledge it: kubectl annotate --overwrite -n ";
 
     /** Leaves room for the command within Kubernetes' limit for the message of a condition. */
     private static final int MAX_LOSSES = 32_400;
@@ -36,13 +40,21 @@ final class DataLoss {
                 .flatMap(ClusterStatus::loss)
                 .filter(message ->
                         !message.endsWith(acknowledged) || !draft.losses().isEmpty());
-        Optional<String> before =
-                told.map(message -> message.contains(HOW) ? message.substring(0, message.indexOf(HOW)) : message);
+        Optional<String> before = told.map(DataLoss::withoutCommand);
         Optional<String> all = loss(before, draft);
         ClusterKey key = situation.metadata().key();
-        return told.filter(message -> all.equals(before) && message.contains(HOW))
-                .or(() -> all.map(losses -> losses + HOW + key.namespace() + " valkeycluster/" + key.name() + " "
-                        + ACKNOWLEDGE + "=" + situation.now().getEpochSecond()));
+        if (all.equals(before) && !told.equals(before)) {
+            return told;
+        }
+        return all.map(losses ->
+                losses + "; to acknowledge it: kubectl annotate --overwrite -n " + key.namespace() + " valkeycluster/"
+                        + key.name() + " " + ACKNOWLEDGE + "=" + situation.now().getEpochSecond());
+    }
+
+    /** The earliest releases wrote no command. */
+    private static String withoutCommand(String message) {
+        int last = message.lastIndexOf("; ");
+        return last >= 0 && message.indexOf(ACKNOWLEDGE + "=", last) >= 0 ? message.substring(0, last) : message;
     }
 
     /** Returns which data was lost, now or before. */

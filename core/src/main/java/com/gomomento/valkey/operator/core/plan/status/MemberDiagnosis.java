@@ -53,13 +53,13 @@ final class MemberDiagnosis {
                 .memoryKills()
                 .unpublished()
                 .forEach(kill -> draft.tellOnce(
-                        kill.node().value(),
+                        kill.name().value(),
                         "killed",
                         Journal.Level.WARN,
                         "operator.controller.failover",
                         "node ran out of memory and was killed",
                         "node",
-                        kill.node().value(),
+                        kill.name().value(),
                         "memory",
                         kill.facts()));
     }

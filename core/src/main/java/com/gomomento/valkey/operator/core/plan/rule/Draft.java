@@ -172,6 +172,17 @@ public final class Draft {
                         && forget.node().equals(teller));
     }
 
+    /** Returns the replicas that this plan tells to take over. */
+    public SortedSet<NodeName> promoted() {
+        SortedSet<NodeName> promoted = new TreeSet<>();
+        for (Action action : actions) {
+            if (action instanceof ValkeyAction.Failover failover) {
+                promoted.add(failover.node());
+            }
+        }
+        return promoted;
+    }
+
     /** Any rule may note that data is gone for good. DataLoss shows {@code sentence} in a condition, and BackupHealth stores the time. */
     public void lost(String sentence) {
         losses.add(sentence);

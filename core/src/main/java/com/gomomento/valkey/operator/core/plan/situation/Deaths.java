@@ -13,9 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -43,10 +41,14 @@ public final class Deaths {
 
     Deaths(ObservedCluster cluster, PodInputs inputs) {
         this.cluster = cluster;
-        this.lastExits = new TreeMap<>(cluster.memories().of(LAST_EXITS));
-        this.crashes = Collections.unmodifiableSortedMap(crashes(cluster, inputs, lastExits));
-        lastExits.keySet().retainAll(crashes.keySet());
         this.memoryKills = MemoryKills.of(cluster);
+        this.lastExits = new TreeMap<>(cluster.memories().of(LAST_EXITS));
+        this.crashes = new TreeMap<>(cluster.ledger().crashes());
+        crashes.values()
+                .removeIf(entry -> entry.lastAt().plus(CALM).isBefore(cluster.now())
+                        || !entry.template().equals(inputs.fingerprint()));
+        crashedPods(inputs).forEach((shard, pods) -> count(shard, pods, inputs));
+        lastExits.keySet().retainAll(crashes.keySet());
     }
 
     /** Returns the servers that were killed lately because they were out of memory. */
@@ -56,7 +58,7 @@ public final class Deaths {
 
     /** Returns the deaths of members soon after their start, by shard, including those that are seen now. */
     public SortedMap<ShardId, Ledger.Crashes> crashes() {
-        return crashes;
+        return Collections.unmodifiableSortedMap(crashes);
     }
 
     /** Returns how the last of the {@link #crashes} in each shard ended. */
@@ -88,10 +90,7 @@ public final class Deaths {
 
     /** True if a member's pod ended too soon to be of use: within 60 s of its creation, or before the member had joined. */
     public boolean diedSoon(Member member) {
-        return diedSoon(member, cluster);
-    }
 
-    private static boolean diedSoon(Member member, ObservedCluster cluster) {
         // A standalone primary is told to shut down when it hands over.
         return member.pod()
                 .filter(pod -> pod.finished()
@@ -103,7 +102,7 @@ public final class Deaths {
     }
 
     /** True if a member fell silent before it had joined, and its pod is deleted for that. Each successor costs its primary a full sync. */
-    private static boolean wasGivenUp(Member member, ObservedCluster cluster) {
+    private boolean wasGivenUp(Member member) {
         return member.lost()
                 && member.record().status().lifecycle() == Lifecycle.JOINING
                 && member.nodeId().isPresent()
@@ -114,42 +113,34 @@ public final class Deaths {
                         .isBefore(cluster.now());
     }
 
-    private static SortedMap<ShardId, Ledger.Crashes> crashes(
-            ObservedCluster cluster, PodInputs inputs, Map<ShardId, ServerExit> lastExits) {
-        SortedMap<ShardId, Ledger.Crashes> crashes =
-                new TreeMap<>(cluster.ledger().crashes());
-        crashes.values()
-                .removeIf(entry -> entry.lastAt().plus(CALM).isBefore(cluster.now())
-                        || !entry.template().equals(inputs.fingerprint()));
-        SortedMap<ShardId, List<PodView>> dead = new TreeMap<>();
+    private SortedMap<ShardId, List<PodView>> crashedPods(PodInputs inputs) {
+        SortedMap<ShardId, List<PodView>> crashed = new TreeMap<>();
         for (Member member : cluster.members().values()) {
             member.pod()
-                    .filter(pod -> pod.terminating() ? wasGivenUp(member, cluster) : diedSoon(member, cluster))
+                    .filter(pod -> pod.terminating() ? wasGivenUp(member) : diedSoon(member))
                     .filter(inputs::isCurrent)
-                    .ifPresent(pod -> dead.computeIfAbsent(member.shard(), _ -> new ArrayList<>())
+                    .ifPresent(pod -> crashed.computeIfAbsent(member.shard(), _ -> new ArrayList<>())
                             .add(pod));
         }
-        dead.forEach((shard, pods) -> {
-            Ledger.Crashes before = crashes.get(shard);
-            Set<String> counted = before == null ? Set.of() : before.deadPodUids();
-            SortedSet<String> uids = new TreeSet<>();
-            pods.forEach(pod -> uids.add(pod.uid()));
-            // Members that one fault ends together count as one try.
-            pods.stream()
-                    .filter(pod -> !counted.contains(pod.uid()))
-                    .reduce((_, later) -> later)
-                    .ifPresent(last -> {
-                        ServerExit exit = last.finished()
-                                ? ServerExit.of(last)
-                                : new ServerExit("it stopped answering before it had joined");
-                        lastExits.put(shard, exit);
-                        int count = before == null ? 1 : before.count() + 1;
-                        crashes.put(
-                                shard,
-                                new Ledger.Crashes(
-                                        count, last.name(), uids, cluster.now(), exit.words(), inputs.fingerprint()));
-                    });
-        });
-        return crashes;
+        return crashed;
+    }
+
+    /** Members that one fault ends together count as one try. */
+    private void count(ShardId shard, List<PodView> pods, PodInputs inputs) {
+        Ledger.Crashes before = crashes.get(shard);
+        List<PodView> uncounted = pods.stream()
+                .filter(pod -> before == null || !before.deadPodUids().contains(pod.uid()))
+                .toList();
+        if (uncounted.isEmpty()) {
+            return;
+        }
+        PodView last = uncounted.getLast();
+        ServerExit exit =
+                last.finished() ? ServerExit.of(last) : new ServerExit("it stopped answering before it had joined");
+        SortedSet<String> uids = new TreeSet<>(pods.stream().map(PodView::uid).toList());
+        int count = before == null ? 1 : before.count() + 1;
+        lastExits.put(shard, exit);
+        crashes.put(
+                shard, new Ledger.Crashes(count, last.name(), uids, cluster.now(), exit.words(), inputs.fingerprint()));
     }
 }

@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -23,17 +23,12 @@ public final class SkippedPrimaryRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        for (Member replica : situation.live()) {
-            if (takesOver(replica, draft)) {
+        for (NodeName name : draft.promoted()) {
+            Member replica = situation.members().get(name);
+            if (replica != null && replica.live()) {
                 Outage.volumesAheadOf(replica, situation).forEach(volume -> giveUp(volume, replica, situation, draft));
             }
         }
-    }
-
-    private static boolean takesOver(Member replica, Draft draft) {
-        return draft.actions().stream()
-                .anyMatch(action -> action instanceof ValkeyAction.Failover failover
-                        && failover.node().equals(replica.name()));
     }
 
     private static void giveUp(Volume volume, Member replica, Situation situation, Draft draft) {

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -134,9 +133,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         return member.follows()
                 .filter(primary -> !Succession.isLive(primary, situation)
                         || Succession.takesOver(member, situation)
-                        || draft.actions().stream()
-                                .anyMatch(action -> action instanceof ValkeyAction.Failover failover
-                                        && failover.node().equals(member.name())))
+                        || draft.promoted().contains(member.name()))
                 .isPresent();
     }
 

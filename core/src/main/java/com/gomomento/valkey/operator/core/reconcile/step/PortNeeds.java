@@ -20,6 +20,7 @@ public final class PortNeeds {
         DeclarationDetails spec = cluster.declaration().details();
         boolean seesServices = cluster.view().details().clientObjects().isPresent();
         boolean seesVolumes = cluster.view().details().volumes().isPresent();
+        boolean missesVolumes = !seesVolumes && hasVolumes(cluster);
         String noServices = "this program supports neither spec.mode Standalone nor spec.external";
         return Stream.of(
                         new Need(
@@ -34,11 +35,11 @@ public final class PortNeeds {
                                 "this program supports neither spec.backup nor spec.bootstrap"),
                         // A shard whose data is on a volume would look lost.
                         new Need(
-                                hasVolumes(cluster),
-                                seesVolumes || kubernetes.volumes().isPresent(),
+                                missesVolumes,
+                                kubernetes.volumes().isPresent(),
                                 "this program does not support spec.storage"),
                         new Need(
-                                hasVolumes(cluster),
+                                missesVolumes,
                                 seesVolumes,
                                 "the cluster has volumes, but the operator can't list PersistentVolumeClaims; apply the RBAC rules of its release"))
                 .filter(need -> need.used() && !need.met())

@@ -27,7 +27,7 @@ class HistoricalBugsTest {
     private static final List<String> TABLE = Collections.synchronizedList(new ArrayList<>());
 
     static Stream<HistoricalBug> bugs() {
-        return HistoricalBug.all().stream();
+        return Turns.ofThisShare(HistoricalBug.all());
     }
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ class SeedsTest {
     /** The seeds up to this one run in the short part of the tests, too. */
     private static final long LAST_OF_SHORT = 34;
 
-    /** Beside the tests on real parts, a third of the random seeds and of the probes run. Seeds that once failed always do. */
+    /** Beside the tests on real parts, a third of the random seeds and of the probes run.  */
     private static final boolean SAMPLE = "sample".equals(System.getProperty("sim.extent"));
 
     private static final long LAST = SAMPLE ? 600 : 1_780;
@@ -151,15 +151,12 @@ class SeedsTest {
 
     static LongStream keptSeeds(String resource) throws IOException {
         try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream(resource))) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .map(line -> line.replaceAll("#.*", "").strip())
-                            .filter(line -> !line.isEmpty())
-                            .mapToLong(Long::parseLong)
-                            .boxed()
-                            .toList()
-                            .stream()
-                            .mapToLong(seed -> seed);
+            List<String> seeds = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .map(line -> line.replaceAll("#.*", "").strip())
+                    .filter(line -> !line.isEmpty())
+                    .toList();
+            return Turns.ofThisShare(seeds).mapToLong(Long::parseLong);
         }
     }
 

@@ -24,17 +24,17 @@ final class BackupStart {
         if (Filling.of(situation).isPresent()) {
             return Optional.of("the " + Filling.of(situation).get().user().purpose() + " is over");
         }
-        Optional<MoverShards> layout = MoverShards.of(SlotSet.ALL, situation);
-        if (layout.isEmpty() || !situation.hasBeenActive()) {
+        Optional<MoverShards> shards = MoverShards.of(SlotSet.ALL, situation);
+        if (shards.isEmpty() || !situation.hasBeenActive()) {
             return Optional.of("all slots are served, and none are being migrated");
         }
         if (busy || QuotaRoom.isNeeded(situation)) {
             return Optional.of("the change of the cluster is over");
         }
-        return layout.get().sources().stream()
+        return shards.get().sources().stream()
                 .flatMap(source -> obstacle(source, backup, situation).stream())
                 .findFirst()
-                .or(() -> layout.get()
+                .or(() -> shards.get()
                         .withoutUser(situation)
                         .map(member -> "pod " + member.name() + " has the mover's user"));
     }

@@ -24,20 +24,20 @@ final class FillAttempts {
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
     private final FillSource.Known source;
-    private final Optional<MoverShards> layout;
+    private final Optional<MoverShards> shards;
     private final Situation situation;
 
-    FillAttempts(FillSource.Known source, Optional<MoverShards> layout, Situation situation) {
+    FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situation situation) {
         this.source = source;
-        this.layout = layout;
+        this.shards = shards;
         this.situation = situation;
     }
 
     /** Returns a digest of what a mover reads, and where it writes. */
-    static String inputs(FillSource.Known source, MoverShards layout) {
+    static String inputs(FillSource.Known source, MoverShards shards) {
         return Fingerprint.of(
                         source.job().toString(),
-                        layout.primaries().stream()
+                        shards.primaries().stream()
                                 .map(owner -> owner.liveId() + " " + owner.slots())
                                 .toList()
                                 .toString())
@@ -54,7 +54,7 @@ final class FillAttempts {
     /** Returns the fill after this step. {@code settled} says that no other change of the cluster would soon interrupt a mover. */
     Fill next(Fill fill, boolean settled) {
         if (fill.state() == Fill.State.FAILED) {
-            boolean changed = layout.map(this::refusedInputs)
+            boolean changed = shards.map(this::refusedInputs)
                     .filter(now -> !now.equals(fill.attempt().inputs()))
                     .isPresent();
             return changed ? interrupted(fill, source.what()) : fill;
@@ -62,7 +62,7 @@ final class FillAttempts {
         if (!fill.needsMover()) {
             return begin(fill, settled);
         }
-        if (layout.filter(now -> !inputs(source, now).equals(fill.attempt().inputs()))
+        if (shards.filter(now -> !inputs(source, now).equals(fill.attempt().inputs()))
                 .isPresent()) {
             return interrupted(fill, source.what() + " anew, because a primary or the spec has changed");
         }
@@ -81,7 +81,7 @@ final class FillAttempts {
 
     private Fill begin(Fill fill, boolean settled) {
         Fill.Attempt last = fill.attempt();
-        if (layout.isEmpty()
+        if (shards.isEmpty()
                 || !settled
                 || last.retryAt().filter(situation.now()::isBefore).isPresent()) {
             return last.failures() > 0
@@ -92,7 +92,7 @@ final class FillAttempts {
                 .from(source.name())
                 .with(MoverReport.Progress.NONE)
                 .with(new Fill.Attempt(
-                        last.number() + 1, inputs(source, layout.get()), last.failures(), Optional.empty()));
+                        last.number() + 1, inputs(source, shards.get()), last.failures(), Optional.empty()));
     }
 
     private Fill follow(Fill fill, MoverReport report) {
@@ -104,9 +104,9 @@ final class FillAttempts {
                 counted.in(Fill.State.FOLLOWING, progress).with(recovered(fill.attempt()));
             case FAILED -> failed(counted, report.message());
             // The result counts only while all primaries answer, and so are known to be the same.
-            case COMPLETED -> layout.isEmpty() ? fill : counted.in(Fill.State.COMPLETED, report.message());
+            case COMPLETED -> shards.isEmpty() ? fill : counted.in(Fill.State.COMPLETED, report.message());
             case REFUSED ->
-                layout.map(now -> counted.in(Fill.State.FAILED, source.what() + " is not possible: " + report.message())
+                shards.map(now -> counted.in(Fill.State.FAILED, source.what() + " is not possible: " + report.message())
                                 .with(new Fill.Attempt(
                                         fill.attempt().number(), refusedInputs(now), 0, Optional.empty())))
                         .orElse(fill);

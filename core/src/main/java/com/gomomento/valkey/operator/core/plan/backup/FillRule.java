@@ -83,10 +83,10 @@ public final class FillRule implements Rule.Repair {
     }
 
     private static Fill next(Fill before, Situation situation, Draft draft) {
-        Optional<MoverShards> layout =
+        Optional<MoverShards> shards =
                 MoverShards.of(before.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation);
         // A migration that somebody else has begun may have taken lost slots to another shard.
-        List<ShardId> owners = layout.stream()
+        List<ShardId> owners = shards.stream()
                 .flatMap(found -> found.shards().stream())
                 .map(Shard::id)
                 .toList();
@@ -101,14 +101,14 @@ public final class FillRule implements Rule.Repair {
             case FillSource.None(String sentence) -> {
                 draft.lost(sentence);
                 // Until the slots have owners, each plan would find them lost again. With Empty, that begins no refill.
-                boolean over = layout.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
+                boolean over = shards.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
                 yield FillAttempts.interrupted(fill, sentence)
                         .in(over ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
             }
             case FillSource.Known source -> {
                 // A refill starts at once, as clients wait for it. A new cluster can settle first.
                 boolean settled = fill.lost().isPresent() || draft.reasons().isEmpty();
-                Fill after = new FillAttempts(source, layout, situation).next(fill, settled);
+                Fill after = new FillAttempts(source, shards, situation).next(fill, settled);
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
                     draft.lost(BackupWords.age(source, situation));
                 }

@@ -24,13 +24,13 @@ record MoverShards(List<Shard> shards) {
         List<Shard> owning = situation.shards().values().stream()
                 .filter(shard -> shard.slots().intersects(slots))
                 .toList();
-        MoverShards layout = new MoverShards(owning);
-        boolean steady = layout.primaries().stream()
+        MoverShards found = new MoverShards(owning);
+        boolean steady = found.primaries().stream()
                 .allMatch(
                         owner -> owner.serves() && !situation.cluster().moving().contains(owner.liveId()));
         boolean whole =
                 SlotSet.union(owning.stream().map(Shard::slots).toList()).containsAll(slots);
-        return Optional.of(layout).filter(_ -> steady && whole);
+        return Optional.of(found).filter(_ -> steady && whole);
     }
 
     List<Member> primaries() {

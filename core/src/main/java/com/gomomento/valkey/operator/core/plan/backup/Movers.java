@@ -51,7 +51,7 @@ public final class Movers {
         return situation
                 .spec()
                 .bootstrap()
-                .filter(asked -> asked instanceof Bootstrap.Import wish && wish.cutOver())
+                .filter(asked -> asked instanceof Bootstrap.Import anImport && anImport.cutOver())
                 .isPresent();
     }
 
@@ -60,11 +60,11 @@ public final class Movers {
             return Optional.empty();
         }
         return MoverShards.of(fill.lost().map(Fill.Lost::slots).orElse(SlotSet.ALL), situation)
-                .filter(layout -> FillAttempts.inputs(source, layout)
+                .filter(shards -> FillAttempts.inputs(source, shards)
                         .equals(fill.attempt().inputs()))
-                .filter(layout -> layout.withoutUser(situation).isEmpty())
-                .map(layout ->
-                        layout.task(fill.token(), source.job(), fill.attempt().number(), situation));
+                .filter(shards -> shards.withoutUser(situation).isEmpty())
+                .map(shards ->
+                        shards.task(fill.token(), source.job(), fill.attempt().number(), situation));
     }
 
     /** Returns the deletion of a mover's pod; empty while its kubelet still has time for an earlier one. */

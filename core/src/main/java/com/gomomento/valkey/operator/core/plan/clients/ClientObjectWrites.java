@@ -26,7 +26,10 @@ final class ClientObjectWrites {
         return situation.cluster().kubernetes().clientObjects();
     }
 
-    /** Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name, nor before the cluster has the Service: one of that name may belong to somebody else. */
+    /**
+     * Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name.
+     * Nor is it created before the cluster has the Service, because a Service of that name may belong to somebody else.
+     */
     static Optional<ClientAction> write(ClientObject wanted, Situation situation) {
         boolean met = seen(situation)
                 .like(wanted)

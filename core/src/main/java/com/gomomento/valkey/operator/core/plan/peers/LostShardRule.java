@@ -24,8 +24,7 @@ import java.util.Optional;
  * <p>Action: report the loss, and make all nodes forget the dead one, so that its slots come back empty.
  *
  * <p>Evidence: its pod has ended or is gone, or no pod can be this node. Every member that may have a copy has answered, and has
- * none. No volume can bring it back. No
- * live primary may have been outvoted behind a network partition.
+ * none. No volume can bring it back. No live primary may have been outvoted behind a network partition.
  *
  * <p>Guard: the node that forgets has no link to it, and keeps a majority.
  *

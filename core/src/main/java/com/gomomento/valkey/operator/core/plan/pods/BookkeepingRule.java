@@ -82,13 +82,14 @@ public final class BookkeepingRule implements Rule.Repair {
             Situation situation,
             Draft draft) {
         SortedMap<String, String> labels = new TreeMap<>();
-        common.forEach((name, value) -> wish(name, value, pod.labels(), labels));
-        Markers.own(member.shard(), member.name()).forEach((name, value) -> wish(name, value, pod.labels(), labels));
-        member.role().ifPresent(role -> wish(Markers.ROLE, role.word(), pod.labels(), labels));
+        common.forEach((name, value) -> putIfDifferent(name, value, pod.labels(), labels));
+        Markers.own(member.shard(), member.name())
+                .forEach((name, value) -> putIfDifferent(name, value, pod.labels(), labels));
+        member.role().ifPresent(role -> putIfDifferent(Markers.ROLE, role.word(), pod.labels(), labels));
         SortedMap<String, String> ours = new TreeMap<>();
         // Older releases of the operator did not note what a pod was made with.
         if (situation.basis() == Situation.Basis.DECLARED && situation.inputs().hasCurrentTemplate(member)) {
-            madeWith.forEach((name, value) -> wish(name, value, pod.annotations(), ours));
+            madeWith.forEach((name, value) -> putIfDifferent(name, value, pod.annotations(), ours));
         }
         SortedMap<String, String> users = new TreeMap<>();
         situation.spec().podAnnotations().forEach((name, value) -> {
@@ -100,7 +101,7 @@ public final class BookkeepingRule implements Rule.Repair {
         // In an action of its own. Services select by labels, which must not wait until the API server accepts an
         // annotation of the user.
         SortedMap<String, String> usersLabels = new TreeMap<>();
-        situation.spec().podLabels().forEach((name, value) -> wish(name, value, pod.labels(), usersLabels));
+        situation.spec().podLabels().forEach((name, value) -> putIfDifferent(name, value, pod.labels(), usersLabels));
         mark(pod, usersLabels, users, draft);
         if (!users.isEmpty()) {
             draft.because(Reason.Kind.PROGRESS, "setting annotations on pod " + pod.name());
@@ -114,7 +115,7 @@ public final class BookkeepingRule implements Rule.Repair {
         }
     }
 
-    private static void wish(
+    private static void putIfDifferent(
             String name, String value, SortedMap<String, String> present, SortedMap<String, String> missing) {
         if (!value.equals(present.get(name))) {
             missing.put(name, value);

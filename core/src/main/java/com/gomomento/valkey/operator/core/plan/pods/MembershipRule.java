@@ -43,7 +43,7 @@ public final class MembershipRule implements Rule.Repair {
             draft.waitUntil("the setting is corrected that keeps the servers from starting");
             return;
         }
-        boolean waits = NewMembers.addressIsWatched(situation, draft);
+        boolean addressIsWatched = NewMembers.addressIsWatched(situation, draft);
         Set<NodeName> chosen = new HashSet<>();
         for (Shard shard : situation.shards().values()) {
             if (draft.volumes().recovers(shard.id())) {
@@ -59,7 +59,7 @@ public final class MembershipRule implements Rule.Repair {
                 }
                 continue;
             }
-            if (waits) {
+            if (addressIsWatched) {
                 tellWait(shard, situation, draft);
                 continue;
             }

@@ -13,7 +13,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 
 /**
- * Gap: the only pod on a seat has never come up, and its image, resources or placement are outdated.
+ * Gap: a pod has never come up, its image, resources or placement are outdated, and no other pod is there to replace it.
  *
  * <p>Action: delete it, so that a new member replaces it. RollRule can't do it, because it waits until the shard is in order.
  *

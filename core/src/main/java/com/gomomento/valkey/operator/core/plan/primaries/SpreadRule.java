@@ -39,13 +39,13 @@ public final class SpreadRule implements Rule.Change {
                 || Filling.holdsChanges(situation).isPresent()) {
             return;
         }
-        CrowdedNode crowding = new CrowdedNode(situation);
-        crowding.fullest()
-                .ifPresent(fullest -> step(fullest, crowding, situation).ifPresent(step -> {
+        CrowdedNode crowded = new CrowdedNode(situation);
+        crowded.fullest()
+                .ifPresent(fullest -> step(fullest, crowded, situation).ifPresent(step -> {
                     Optional<String> obstacle = Succession.obstacle(step.heir(), step.owner(), situation);
                     draft.because(
                             Reason.Kind.PROGRESS,
-                            crowding.primariesOn(fullest) + "; pod "
+                            crowded.primariesOn(fullest) + "; pod "
                                     + step.heir().name() + " becomes the primary in place of "
                                     + step.owner().name(),
                             obstacle);
@@ -65,7 +65,7 @@ public final class SpreadRule implements Rule.Change {
      * Returns the next planned failover. If the replicas of the fullest Kubernetes node's shards are on full Kubernetes nodes, too, a
      * primary of those Kubernetes nodes moves on first: this makes room for the one that is to come.
      */
-    private static Optional<Step> step(String fullest, CrowdedNode crowding, Situation situation) {
+    private static Optional<Step> step(String fullest, CrowdedNode crowded, Situation situation) {
         Queue<String> machines = new ArrayDeque<>(Set.of(fullest));
         Set<String> seen = new HashSet<>(machines);
         while (!machines.isEmpty()) {
@@ -85,7 +85,7 @@ public final class SpreadRule implements Rule.Change {
                     String to = heir.machine().orElse(from);
                     if (seen.add(to)) {
                         machines.add(to);
-                        if (crowding.hasRoom(to)) {
+                        if (crowded.hasRoom(to)) {
                             return Optional.of(new Step(owner.get(), heir));
                         }
                     }

@@ -79,22 +79,25 @@ public final class RebalanceRule implements Rule.Change {
         Optional<SlotDistribution> forMover = Filling.of(situation)
                 .map(fill -> SlotDistribution.ofSecondPrimaries(holders, fill.isBootstrapping()))
                 .filter(within -> !within.moves().isEmpty());
-        SlotDistribution shareOut = forMover.orElseGet(() -> SlotDistribution.of(holders, situation));
+        SlotDistribution distribution = forMover.orElseGet(() -> SlotDistribution.of(holders, situation));
         // While a migration runs, its slots still count as the source's. That is different only if the spec has
         // changed meanwhile.
         int remaining = Math.max(
-                shareOut.moves().stream().mapToInt(move -> move.slots().size()).sum(), underWay(situation));
+                distribution.moves().stream()
+                        .mapToInt(move -> move.slots().size())
+                        .sum(),
+                underWay(situation));
         if (remaining == 0) {
             return;
         }
         draft.resharding().noteSlotsLeft(remaining);
-        if (shareOut.moves().isEmpty()) {
+        if (distribution.moves().isEmpty()) {
             draft.resharding().noteBegunByOthers();
         }
         Optional<String> obstacle = situation.complete()
                 ? Filling.holdsMoves(situation)
                         .filter(_ -> forMover.isEmpty())
-                        .or(() -> startAll(shareOut, holders, situation, draft))
+                        .or(() -> startAll(distribution, holders, situation, draft))
                 : Optional.of("every slot has an owner");
         boolean underWay = situation.slotsMove() || draft.beginsMove();
         String progress = "resharding to " + Count.of(situation.spec().shards(), "shard") + ", "
@@ -131,22 +134,24 @@ public final class RebalanceRule implements Rule.Change {
 
     /** Starts each move that can begin now. Returns what the first of the others waits for, unless users were told already. */
     private static Optional<String> startAll(
-            SlotDistribution shareOut, List<SlotHolder> holders, Situation situation, Draft draft) {
+            SlotDistribution distribution, List<SlotHolder> holders, Situation situation, Draft draft) {
         Set<NodeId> busy = new TreeSet<>(situation.cluster().moving());
         long[] arrivingBytes = new long[holders.size()];
-        shareOut.moves()
-                .forEach(move -> arrivingBytes[move.to()] += shareOut.bytes(move.slots(), holders.get(move.from())));
+        distribution
+                .moves()
+                .forEach(
+                        move -> arrivingBytes[move.to()] += distribution.bytes(move.slots(), holders.get(move.from())));
         Optional<String> first = Optional.empty();
-        for (SlotMoves.Move move : shareOut.moves()) {
+        for (SlotMoves.Move move : distribution.moves()) {
             SlotHolder source = holders.get(move.from());
             SlotHolder target = holders.get(move.to());
-            SlotSet atOnce = shareOut.first(move.slots().first(MAX_SLOTS_A_MOVE), source, MAX_BYTES_A_MOVE);
+            SlotSet atOnce = distribution.first(move.slots().first(MAX_SLOTS_A_MOVE), source, MAX_BYTES_A_MOVE);
             Optional<String> obstacle = start(
                     source,
                     target,
                     move,
                     atOnce,
-                    shareOut.bytes(atOnce, source),
+                    distribution.bytes(atOnce, source),
                     arrivingBytes[move.to()],
                     situation,
                     busy,

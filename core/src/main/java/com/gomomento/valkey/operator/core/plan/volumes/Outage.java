@@ -45,7 +45,7 @@ record Outage(
     private static final Duration AWAY = Duration.ofMinutes(1);
 
     /** Returns the shards that may have slots or keys which no live server has, in the order of their ids. */
-    static List<Outage> all(Situation situation, SkippedVolumes skips) {
+    static List<Outage> all(Situation situation, SkippedVolumes skipped) {
         // The target of a move has keys of slots that it does not own yet.
         boolean whole = situation.missing().servedInAll().equals(SlotSet.ALL)
                 && situation.cluster().moving().stream().allMatch(id -> Succession.isLive(id, situation));
@@ -56,20 +56,22 @@ record Outage(
         situation.cluster().volumes().own().stream()
                 .filter(volume -> mayHaveData(volume, situation))
                 .collect(Collectors.groupingBy(Volume::shard, TreeMap::new, Collectors.toList()))
-                .forEach((id, volumes) -> ofShard(id, volumes, skips, situation).ifPresent(outages::add));
+                .forEach((id, volumes) ->
+                        ofShard(id, volumes, skipped, situation).ifPresent(outages::add));
         return outages;
     }
 
     /** A shard with a live copy has an outage only of its displaced volumes. */
     private static Optional<Outage> ofShard(
-            ShardId id, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
+            ShardId id, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
         Optional<Shard> shard = Optional.ofNullable(situation.shards().get(id));
         List<Member> members = shard.map(Shard::members).orElse(List.of());
-        if (shard.filter(known -> hasLiveCopy(known, volumes, skips, situation)).isEmpty()) {
-            return Optional.of(of(members, volumes, skips, situation));
+        if (shard.filter(known -> hasLiveCopy(known, volumes, skipped, situation))
+                .isEmpty()) {
+            return Optional.of(of(members, volumes, skipped, situation));
         }
         List<Volume> displaced = volumes.stream()
-                .filter(volume -> !skips.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                .filter(volume -> !skipped.has(volume) && StrayVolumes.isDisplaced(volume, situation))
                 .toList();
         if (displaced.isEmpty()) {
             return Optional.empty();
@@ -78,10 +80,10 @@ record Outage(
         List<Member> users = members.stream()
                 .filter(member -> all.of(member).filter(displaced::contains).isPresent())
                 .toList();
-        return Optional.of(of(users, displaced, skips, situation));
+        return Optional.of(of(users, displaced, skipped, situation));
     }
 
-    private static Outage of(List<Member> members, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
+    private static Outage of(List<Member> members, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
         List<CandidateVolume> candidates = volumes.stream()
                 .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();
@@ -93,9 +95,9 @@ record Outage(
                 own,
                 members.stream().filter(member -> isStarting(member, situation)).findFirst(),
                 own.stream()
-                        .filter(candidate -> candidate.isUsable() && !skips.has(candidate.volume()))
+                        .filter(candidate -> candidate.isUsable() && !skipped.has(candidate.volume()))
                         .max(CandidateVolume.BY_DATA)
-                        .map(best -> UnseenPromotions.orElse(best, own, skips, situation)));
+                        .map(best -> UnseenPromotions.orElse(best, own, skipped, situation)));
     }
 
     private static boolean mayHaveData(Volume volume, Situation situation) {
@@ -110,12 +112,12 @@ record Outage(
         return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;
     }
 
-    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, SkippedVolumes skips, Situation situation) {
+    private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
         Predicate<Member> counts =
-                member -> !hasOtherSlots(member, noted, situation) && !isBehindAVolume(member, skips, situation);
+                member -> !hasOtherSlots(member, noted, situation) && !isBehindAVolume(member, skipped, situation);
         return Succession.followers(shard, situation).stream().anyMatch(counts)
                 || MisplacedPrimaries.lead(shard, situation)
                 || shard.members().stream().anyMatch(member -> mayServeUnseen(member, situation))
@@ -150,8 +152,8 @@ record Outage(
      * may have been cut off for hours. Also true if the replica's primary has long been replaced by a later one, whose volume has the
      * data. The replica takes over only if the user skips that volume.
      */
-    private static boolean isBehindAVolume(Member replica, SkippedVolumes skips, Situation situation) {
-        return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skips.has(volume));
+    private static boolean isBehindAVolume(Member replica, SkippedVolumes skipped, Situation situation) {
+        return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skipped.has(volume));
     }
 
     /** Returns the complete volumes with writes that a dead primary's replica has never copied. */

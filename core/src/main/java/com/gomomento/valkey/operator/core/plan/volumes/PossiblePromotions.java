@@ -31,12 +31,12 @@ final class PossiblePromotions {
     }
 
     /** Returns the volumes without which a shard can't be decided, the most likely to be the newest first. */
-    List<CandidateVolume> awaited(Outage outage, SkippedVolumes skips) {
+    List<CandidateVolume> awaited(Outage outage, SkippedVolumes skipped) {
         return Stream.concat(
                         outage.candidates().stream()
                                 .filter(candidate -> candidate.isOutOfReach() && mayBeNewer(candidate, outage)),
                         straysOutOfReach(outage))
-                .filter(candidate -> !skips.has(candidate.volume()))
+                .filter(candidate -> !skipped.has(candidate.volume()))
                 .sorted(Comparator.comparingLong(CandidateVolume::epoch)
                         .thenComparing(CandidateVolume::led)
                         .reversed())

@@ -49,15 +49,15 @@ public final class RecoveryRule implements Rule.Repair {
                 || (volumes.own().isEmpty() && volumes.readers().isEmpty())) {
             return;
         }
-        SkippedVolumes skips = new SkippedVolumes(situation);
-        List<Outage> outages = Outage.all(situation, skips);
+        SkippedVolumes skipped = new SkippedVolumes(situation);
+        List<Outage> outages = Outage.all(situation, skipped);
         PossiblePromotions promotions = new PossiblePromotions(situation, outages);
         VolumeReaders.keepFor(
                 outages.stream()
                         .flatMap(outage -> outage.candidates().stream()
                                 .filter(candidate ->
                                         !RoomForRecovery.mustDropReading(candidate, outage, promotions, situation)))
-                        .filter(candidate -> !skips.has(candidate.volume()))
+                        .filter(candidate -> !skipped.has(candidate.volume()))
                         .toList(),
                 situation,
                 draft);
@@ -68,31 +68,31 @@ public final class RecoveryRule implements Rule.Repair {
                     .forEach(candidate -> new StartSpec(candidate.volume(), situation).noteFailure(outage, draft));
             if (outage.starting().isPresent()) {
                 draft.volumes().recover(outage.shard());
-                Rejoin.advance(outage.starting().get(), outage, skips, situation, draft);
-            } else if (new RecoveryWaits(outage, skips, situation, draft).any(promotions)) {
+                Rejoin.advance(outage.starting().get(), outage, skipped, situation, draft);
+            } else if (new RecoveryWaits(outage, skipped, situation, draft).any(promotions)) {
                 draft.volumes().recover(outage.shard());
             } else {
                 decided.add(outage);
             }
         }
-        if (!decided.isEmpty() && awaitsOthers(outages, skips, situation)) {
+        if (!decided.isEmpty() && awaitsOthers(outages, skipped, situation)) {
             decided.forEach(outage -> draft.volumes().recover(outage.shard()));
             draft.because(Reason.Kind.UNSERVED, RecoveryWaits.READING);
         } else if (!decided.isEmpty()) {
-            start(decided, new StartSlots(situation, outages), promotions, skips, situation, draft);
+            start(decided, new StartSlots(situation, outages), promotions, skipped, situation, draft);
         }
         if (draft.volumes().recovers()) {
-            new RoomForRecovery(situation, draft).make(outages, skips, promotions);
+            new RoomForRecovery(situation, draft).make(outages, skipped, promotions);
             draft.wakeWithin(situation.isStuck() ? POLL.multipliedBy(5) : POLL);
         }
     }
 
-    private static boolean awaitsOthers(List<Outage> outages, SkippedVolumes skips, Situation situation) {
+    private static boolean awaitsOthers(List<Outage> outages, SkippedVolumes skipped, Situation situation) {
         boolean unread = outages.stream()
                 .filter(outage -> outage.starting().isEmpty())
                 .flatMap(outage ->
                         outage.candidates().stream().filter(candidate -> isWorthAWait(candidate, outage, situation)))
-                .anyMatch(candidate -> candidate.reading().isEmpty() && !skips.has(candidate.volume()));
+                .anyMatch(candidate -> candidate.reading().isEmpty() && !skipped.has(candidate.volume()));
         return unread
                 && situation.cluster().volumes().readers().values().stream()
                         .map(VolumeReader::createdAt)
@@ -109,23 +109,23 @@ public final class RecoveryRule implements Rule.Repair {
 
     private static void start(
             List<Outage> decided,
-            StartSlots starts,
+            StartSlots slots,
             PossiblePromotions promotions,
-            SkippedVolumes skips,
+            SkippedVolumes skipped,
             Situation situation,
             Draft draft) {
-        long currentEpoch = starts.epoch(decided.getLast().shard());
+        long currentEpoch = slots.epoch(decided.getLast().shard());
         Set<NodeName> chosen = new HashSet<>();
         for (Outage outage : decided) {
             outage.candidates().stream()
                     .map(CandidateVolume::volume)
-                    .filter(skips::has)
+                    .filter(skipped::has)
                     .forEach(volume ->
                             draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name()));
             outage.candidates().stream()
                     .filter(candidate -> outage.best().isEmpty() && candidate.isBlank())
                     .forEach(blank -> draft.volumes().note(blank.volume(), VolumeNotesRule.BLANK, "true"));
-            outage.best().flatMap(best -> starts.of(best, currentEpoch)).ifPresent(start -> {
+            outage.best().flatMap(best -> slots.of(best, currentEpoch)).ifPresent(start -> {
                 CandidateVolume best = outage.best().orElseThrow();
                 draft.volumes().recover(outage.shard());
                 if (lacksWrites(best, outage, promotions)) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds what keeps a shard without a live copy from being decided, and tells users. */
-record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, Draft draft) {
+record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation, Draft draft) {
 
     static final String READING = "reading the volumes to find the newest data";
 
@@ -47,7 +47,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, D
                                 .cluster()
                                 .volumes()
                                 .of(member)
-                                .filter(skips::has)
+                                .filter(skipped::has)
                                 .isPresent();
     }
 
@@ -68,7 +68,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, D
     }
 
     private boolean forAVolume(PossiblePromotions promotions) {
-        List<CandidateVolume> awaited = promotions.awaited(outage, skips);
+        List<CandidateVolume> awaited = promotions.awaited(outage, skipped);
         return !awaited.isEmpty()
                 && because(awaited.stream()
                         .flatMap(candidate -> whyAwaited(candidate).stream())
@@ -81,7 +81,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skips, Situation situation, D
         return VolumeReaders.trouble(candidate, situation)
                 .map(why -> down() + " and waits for volume " + volume.name() + ", which may have its newest data ("
                         + why + "); "
-                        + skips.offer(volume, outage, situation.cluster().volumes()));
+                        + skipped.offer(volume, outage, situation.cluster().volumes()));
     }
 
     private boolean forRoom() {

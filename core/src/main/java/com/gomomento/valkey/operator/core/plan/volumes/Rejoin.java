@@ -44,7 +44,7 @@ final class Rejoin {
         }
     }
 
-    static void advance(Member member, Outage outage, SkippedVolumes skips, Situation situation, Draft draft) {
+    static void advance(Member member, Outage outage, SkippedVolumes skipped, Situation situation, Draft draft) {
         Start start = member.start().orElseThrow();
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         String words = "starting shard " + outage.shard().index() + " from volume " + start.volume() + " in pod "
@@ -59,7 +59,7 @@ final class Rejoin {
                             member.name())
                     .on(new MemberVolume.Old(start, AppendOnlyFileRule.fsync(situation))));
         }
-        if (volume.filter(skips::has).isPresent()) {
+        if (volume.filter(skipped::has).isPresent()) {
             end(member, "its volume is skipped", draft);
         } else if (volume.filter(its -> new StartSpec(its, situation).isWorthAnotherPod(member))
                 .isPresent()) {
@@ -68,7 +68,7 @@ final class Rejoin {
             draft.because(
                     Reason.Kind.UNSERVED,
                     words
-                            + volume.map(its -> offer(member, its, outage, skips, situation))
+                            + volume.map(its -> offer(member, its, outage, skipped, situation))
                                     .orElse(""));
         } else if (isOvertaken(member, answer, outage, situation)) {
             end(member, "another server has had its slots since", draft);
@@ -94,7 +94,7 @@ final class Rejoin {
 
     /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
     private static String offer(
-            Member member, Volume volume, Outage outage, SkippedVolumes skips, Situation situation) {
+            Member member, Volume volume, Outage outage, SkippedVolumes skipped, Situation situation) {
         Optional<String> trouble = member.machine()
                 .filter(_ -> Outage.isOnUnreadyMachine(member, situation))
                 .map(name -> ", whose Kubernetes node " + name + " is not ready")
@@ -102,7 +102,7 @@ final class Rejoin {
                         .filter(_ -> member.blocked() && !new StartSpec(volume, situation).hasFallback()));
         return trouble.filter(_ -> situation.isStuck())
                 .map(words -> words + "; "
-                        + skips.offer(volume, outage, situation.cluster().volumes()))
+                        + skipped.offer(volume, outage, situation.cluster().volumes()))
                 .orElse("");
     }
 

@@ -45,7 +45,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (volumes.own().isEmpty() || draft.volumes().recovers()) {
             return;
         }
-        SkippedVolumes skips = new SkippedVolumes(situation);
+        SkippedVolumes skipped = new SkippedVolumes(situation);
         SortedMap<ShardId, List<Volume>> unused = new TreeMap<>();
         for (Volume volume : volumes.own()) {
             if (volume.terminating()
@@ -53,7 +53,7 @@ public final class RetireVolumesRule implements Rule.Repair {
                     || !volumes.user(volume).map(situation.missing()::remnant).orElse(true)) {
                 continue;
             }
-            if (skips.has(volume)) {
+            if (skipped.has(volume)) {
                 draft.advise(
                         "the skipped volume " + volume.name()
                                 + " may have data that the cluster lacks; delete that PersistentVolumeClaim when you no longer need it");

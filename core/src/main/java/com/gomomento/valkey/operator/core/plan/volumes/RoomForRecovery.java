@@ -113,12 +113,12 @@ final class RoomForRecovery {
     }
 
     /** Makes room for the shards that are on their way back. */
-    void make(List<Outage> outages, SkippedVolumes skips, PossiblePromotions promotions) {
+    void make(List<Outage> outages, SkippedVolumes skipped, PossiblePromotions promotions) {
         List<Outage> down = outages.stream()
                 .filter(outage -> draft.volumes().recovers(outage.shard()))
                 .toList();
         List<Lack> lacks = down.stream()
-                .flatMap(outage -> lacks(outage, skips, promotions))
+                .flatMap(outage -> lacks(outage, skipped, promotions))
                 .toList();
         List<Member> empty = down.stream()
                 // Once the primary's pod exists, an earlier pod without data goes even if no room is lacking, because a
@@ -173,7 +173,7 @@ final class RoomForRecovery {
         return true;
     }
 
-    private Stream<Lack> lacks(Outage outage, SkippedVolumes skips, PossiblePromotions promotions) {
+    private Stream<Lack> lacks(Outage outage, SkippedVolumes skipped, PossiblePromotions promotions) {
         if (outage.starting().isPresent()) {
             Member member = outage.starting().get();
             PodView pod = member.pod().orElseThrow();
@@ -182,7 +182,7 @@ final class RoomForRecovery {
                             .filter(PodView.Unschedulable.class::isInstance)
                             .flatMap(trouble -> crowded(volume, trouble.message(), pod.createdAt())));
         }
-        List<Volume> awaited = promotions.awaited(outage, skips).stream()
+        List<Volume> awaited = promotions.awaited(outage, skipped).stream()
                 .filter(candidate -> candidate.reading().isEmpty())
                 .map(CandidateVolume::volume)
                 .toList();

@@ -12,7 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The annotation by which users let a shard go on without some volumes. It stays in Git long after the outage, so it names them, and
+/**
+ * The annotation by which users let a shard go on without some volumes. It stays in Git long after the outage. So it names the volumes, and
  * does not count for a volume on which a server has run since.
  */
 final class SkippedVolumes {

@@ -26,7 +26,7 @@ final class UnseenPromotions {
 
     /** Returns such a volume if {@code best} has no later writes and there is a sign of a promotion, and otherwise {@code best}. */
     static CandidateVolume orElse(
-            CandidateVolume best, List<CandidateVolume> candidates, SkippedVolumes skips, Situation situation) {
+            CandidateVolume best, List<CandidateVolume> candidates, SkippedVolumes skipped, Situation situation) {
         // The EndpointSlice names the last primary reliably, unless it was deleted with an earlier cluster.
         if (situation.spec().isStandalone()
                 && PrimaryEndpointSlice.term(situation).isPresent()) {
@@ -34,7 +34,7 @@ final class UnseenPromotions {
         }
         return candidates.stream()
                 .filter(other ->
-                        other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skips.has(other.volume()))
+                        other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skipped.has(other.volume()))
                 .filter(other -> hasOutvoted(other, best) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);

@@ -97,16 +97,8 @@ public final class AppendOnlyFileRule implements Rule.Repair {
                 closed && !Rewrites.isDue(member) ? FullSyncMemory.generous(needed, member) : needed,
                 member,
                 situation);
-        return putOff
-                ? Math.max(
-                        usual,
-                        situation
-                                        .cluster()
-                                        .volumes()
-                                        .of(member)
-                                        .map(Volume::capacityBytes)
-                                        .orElse(0L)
-                                / 2)
-                : usual;
+        Optional<Volume> volume = situation.cluster().volumes().of(member);
+        long half = volume.map(Volume::capacityBytes).orElse(0L) / 2;
+        return putOff ? Math.max(usual, half) : usual;
     }
 }

@@ -64,6 +64,10 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         return state().equals(Optional.of(Reading.State.BLANK));
     }
 
+    boolean isComplete() {
+        return state().equals(Optional.of(Reading.State.COMPLETE));
+    }
+
     /** True if a server can start on it, and gets data. */
     boolean isUsable() {
         return state().filter(state -> state == Reading.State.COMPLETE || state == Reading.State.OUTDATED)
@@ -77,7 +81,7 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
 
     /** True if it has all that the shard's last primary had synced, unless another volume's server was promoted later. */
     boolean isOfPrimary() {
-        return state().equals(Optional.of(Reading.State.COMPLETE)) && led() && !isSuperseded();
+        return isComplete() && led() && !isSuperseded();
     }
 
     boolean isSuperseded() {

@@ -130,9 +130,9 @@ public final class InheritanceRule implements Rule.Repair {
                     + VolumeNotes.CLUSTER + "; delete all but those of one cluster");
         }
         String mode = situation.spec().mode().name();
-        return left.stream()
-                        .allMatch(volume ->
-                                VolumeNotes.text(volume, VolumeNotes.MODE).equals(mode))
+        boolean sameMode = left.stream()
+                .allMatch(volume -> VolumeNotes.text(volume, VolumeNotes.MODE).equals(mode));
+        return sameMode
                 ? Optional.empty()
                 : Optional.of("a deleted cluster of this name has left PersistentVolumeClaim " + named(left)
                         + " and had another spec.mode; create the cluster in that mode, or delete its claims");

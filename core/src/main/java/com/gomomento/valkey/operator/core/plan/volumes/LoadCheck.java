@@ -102,7 +102,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
         if ((skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage)) {
             return Optional.of("the other volumes of the shard are marked as skipped");
         }
-        SortedMap<String, String> changes = LoadDirectives.afterwards(server.directives(), users(member));
+        SortedMap<String, String> changes = LoadDirectives.afterwards(server.directives(), usersDirectives(member));
         if (changes.isEmpty()) {
             return Optional.empty();
         }
@@ -122,10 +122,9 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                         : " with less memory than its data needs, and evicts keys"));
         List<Volume> others = outage.candidates().stream()
                 .map(CandidateVolume::volume)
-                .filter(other -> !other.name().equals(volume.name())
-                        && VolumeNotes.standing(other) != VolumeNotes.Standing.SKIPPED)
+                .filter(other -> !other.name().equals(volume.name()) && !SkippedVolumes.isNoted(other))
                 .toList();
-        others.forEach(other -> draft.volumes().note(other, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name()));
+        others.forEach(other -> SkippedVolumes.note(other, draft));
         return others.isEmpty();
     }
 
@@ -139,7 +138,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** True if the server would evict keys at once. An {@code allkeys} cluster does so whenever it shrinks, so only a deleted one's volume counts. */
     private boolean wouldEvict(Member member, Reachable server) {
-        ClusterSpec spec = situation.spec().resolved().withDirectives(users(member));
+        ClusterSpec spec = situation.spec().resolved().withDirectives(usersDirectives(member));
         long room = room(member, server);
         return room > 0
                 && server.memory().usedBytes() > room + room / 100 * TOLERANCE_PERCENT
@@ -160,12 +159,8 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                 .orElse(own);
     }
 
-    private SortedMap<String, String> users(Member member) {
-        return situation
-                .inputs()
-                .directives()
-                .written(member)
-                .map(Directives::values)
-                .orElseGet(TreeMap::new);
+    private SortedMap<String, String> usersDirectives(Member member) {
+        Optional<Directives> written = situation.inputs().directives().written(member);
+        return written.map(Directives::values).orElseGet(TreeMap::new);
     }
 }

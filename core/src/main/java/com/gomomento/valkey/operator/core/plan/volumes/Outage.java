@@ -103,10 +103,8 @@ record Outage(
     private static boolean mayHaveData(Volume volume, Situation situation) {
         boolean heardOf = VolumeNotes.position(volume).isPresent();
         // The volume of a member that is live, or starts for the first time, is no candidate for a recovery.
-        boolean ofNewMember = situation
-                .cluster()
-                .volumes()
-                .user(volume)
+        Volumes volumes = situation.cluster().volumes();
+        boolean ofNewMember = volumes.user(volume)
                 .filter(user -> user.start().isEmpty() && (user.live() || (!heardOf && !user.lost() && !user.silent())))
                 .isPresent();
         return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;

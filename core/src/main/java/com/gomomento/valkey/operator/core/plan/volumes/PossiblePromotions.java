@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,15 +21,7 @@ import java.util.stream.Stream;
  * before the outage, unknown to the old primary. A promotion leaves other traces: the operator notes it on the volume before it promotes a
  * replica, and most primaries write an election's epoch to their disks before they vote.
  */
-final class PossiblePromotions {
-
-    private final Situation situation;
-    private final List<Outage> outages;
-
-    PossiblePromotions(Situation situation, List<Outage> outages) {
-        this.situation = situation;
-        this.outages = outages;
-    }
+record PossiblePromotions(Situation situation, List<Outage> outages) {
 
     /** Returns the volumes without which a shard can't be decided, the most likely to be the newest first. */
     List<CandidateVolume> awaited(Outage outage, SkippedVolumes skipped) {
@@ -48,19 +41,16 @@ final class PossiblePromotions {
             return true;
         }
         CandidateVolume best = outage.best().get();
-        if (unread.isSuperseded() && !best.isSuperseded() && best.state().equals(Optional.of(Reading.State.COMPLETE))) {
+        if (unread.isSuperseded() && !best.isSuperseded() && best.isComplete()) {
             return false;
         }
         if (!best.isOfPrimary()) {
             return true;
         }
-        if (situation.spec().isStandalone()) {
-            Optional<Term> routed = PrimaryEndpointSlice.term(situation);
-            if (routed.isPresent()) {
-                return !routed.get()
-                        .primary()
-                        .equals(best.position().orElseThrow().id());
-            }
+        Optional<Term> routed =
+                situation.spec().isStandalone() ? PrimaryEndpointSlice.term(situation) : Optional.empty();
+        if (routed.isPresent()) {
+            return !routed.get().primary().equals(best.position().orElseThrow().id());
         }
         boolean mayHaveLed = unread.led() || VolumeNotes.standing(unread.volume()) == VolumeNotes.Standing.HEIR;
         if (mayHaveLed && unread.epoch() >= best.epoch()) {
@@ -135,11 +125,8 @@ final class PossiblePromotions {
     }
 
     private Optional<Long> earlierEpoch(Member started) {
-        return situation
-                .cluster()
-                .volumes()
-                .of(started)
-                .flatMap(volume -> VolumeNotes.number(volume, VolumeNotes.EARLIER_EPOCH));
+        Optional<Volume> used = situation.cluster().volumes().of(started);
+        return used.flatMap(volume -> VolumeNotes.number(volume, VolumeNotes.EARLIER_EPOCH));
     }
 
     private long highestConfigEpoch() {

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -120,8 +121,7 @@ public final class RecoveryRule implements Rule.Repair {
             outage.candidates().stream()
                     .map(CandidateVolume::volume)
                     .filter(skipped::has)
-                    .forEach(volume ->
-                            draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name()));
+                    .forEach(volume -> SkippedVolumes.note(volume, draft));
             outage.candidates().stream()
                     .filter(candidate -> outage.best().isEmpty() && candidate.isBlank())
                     .forEach(blank -> draft.volumes().note(blank.volume(), VolumeNotesRule.BLANK, "true"));
@@ -132,21 +132,23 @@ public final class RecoveryRule implements Rule.Repair {
                     draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
-                best.nodes()
-                        .filter(_ -> best.isOfPrimary())
-                        .ifPresent(nodes -> draft.volumes()
-                                .note(best.volume(), VolumeNotes.EARLIER_EPOCH, Long.toString(nodes.currentEpoch())));
-                // The note may be from before an election, and another power cut may leave nodes.conf unreadable.
-                best.nodes()
-                        .ifPresent(nodes -> draft.volumes()
-                                .note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position())));
-                // The new position note no longer shows that the server was promoted unseen.
-                if (best.nodes().isPresent() && UnseenPromotions.wasPromotedUnseen(best)) {
-                    draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
-                }
+                best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, draft));
                 LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
             });
+        }
+    }
+
+    /** Copies what the volume's {@code nodes.conf} says into its notes. */
+    private static void noteNodesConf(CandidateVolume best, Reading.Nodes nodes, Draft draft) {
+        if (best.isOfPrimary()) {
+            draft.volumes().note(best.volume(), VolumeNotes.EARLIER_EPOCH, Long.toString(nodes.currentEpoch()));
+        }
+        // The note may be from before an election, and another power cut may leave nodes.conf unreadable.
+        draft.volumes().note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position()));
+        // The new position note no longer shows that the server was promoted unseen.
+        if (UnseenPromotions.wasPromotedUnseen(best)) {
+            draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
         }
     }
 
@@ -156,8 +158,7 @@ public final class RecoveryRule implements Rule.Repair {
                 || outage.own().stream()
                         .filter(other -> !other.equals(best))
                         .anyMatch(other -> other.isOutOfReach()
-                                ? VolumeNotes.standing(other.volume()) != VolumeNotes.Standing.SKIPPED
-                                        && promotions.mayBeNewer(other, outage)
+                                ? !SkippedVolumes.isNoted(other.volume()) && promotions.mayBeNewer(other, outage)
                                 : other.led() && !other.slots().isEmpty() && other.epoch() > best.epoch());
     }
 
@@ -180,28 +181,26 @@ public final class RecoveryRule implements Rule.Repair {
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),
                 obstacle.map(clause -> clause + load.words()));
-        if (obstacle.isPresent()) {
-            return;
+        if (obstacle.isEmpty()) {
+            draft.act(spec.member(newMember(shard, chosen, situation), start));
         }
+    }
+
+    private static KubernetesAction.CreateMember newMember(Shard shard, Set<NodeName> chosen, Situation situation) {
         // An earlier try may have created the ValkeyNode and not the pod.
-        KubernetesAction.CreateMember member = shard.standing().stream()
-                .filter(one -> one.vitality() == Member.Vitality.PLANNED)
-                .findFirst()
-                .map(planned -> NewMembers.create(
-                        situation, shard, planned.ordinal(), planned.record().replaces(), planned.name()))
-                .orElseGet(() -> shard.seats().stream()
-                        .filter(seat -> !seat.filled())
-                        .findFirst()
-                        .map(Seat::vacatedBy)
-                        .map(old -> NewMembers.seat(shard, old.ordinal(), Optional.of(old.name()), situation, chosen))
-                        .orElseGet(() -> NewMembers.seat(
-                                shard,
-                                shard.seats().isEmpty()
-                                        ? 0
-                                        : shard.seats().getLast().ordinal() + 1,
-                                Optional.empty(),
-                                situation,
-                                chosen)));
-        draft.act(spec.member(member, start));
+        for (Member member : shard.standing()) {
+            if (member.vitality() == Member.Vitality.PLANNED) {
+                return NewMembers.create(
+                        situation, shard, member.ordinal(), member.record().replaces(), member.name());
+            }
+        }
+        for (Seat seat : shard.seats()) {
+            if (!seat.filled()) {
+                Member old = seat.vacatedBy();
+                return NewMembers.seat(shard, old.ordinal(), Optional.of(old.name()), situation, chosen);
+            }
+        }
+        int ordinal = shard.seats().isEmpty() ? 0 : shard.seats().getLast().ordinal() + 1;
+        return NewMembers.seat(shard, ordinal, Optional.empty(), situation, chosen);
     }
 }

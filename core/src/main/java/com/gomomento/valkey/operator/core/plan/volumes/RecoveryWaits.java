@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.List;
 import java.util.Optional;
@@ -36,25 +35,21 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
 
     /** True if a pod must go before the start: a replica of the dead primary whose data is not needed, or a pod on a skipped volume. */
     private boolean isInTheWay(Member member) {
-        return member.live()
-                ? member.follows()
-                        .filter(id ->
-                                situation.standing(id).isEmpty() && (!member.holdsCopy() || startsFromVolumeOf(id)))
-                        .isPresent()
-                : !member.ended()
-                        && member.pod().isPresent()
-                        && situation
-                                .cluster()
-                                .volumes()
-                                .of(member)
-                                .filter(skipped::has)
-                                .isPresent();
+        if (member.live()) {
+            return member.follows()
+                    .filter(id -> situation.standing(id).isEmpty() && (!member.holdsCopy() || startsFromVolumeOf(id)))
+                    .isPresent();
+        }
+        Optional<Volume> volume = situation.cluster().volumes().of(member);
+        return !member.ended()
+                && member.pod().isPresent()
+                && volume.filter(skipped::has).isPresent();
     }
 
     /** True if that primary's volume has been read, and has all its data. A replica with older data is then no longer needed. */
     private boolean startsFromVolumeOf(NodeId primary) {
         return outage.best()
-                .filter(best -> best.state().equals(Optional.of(Reading.State.COMPLETE)))
+                .filter(CandidateVolume::isComplete)
                 .flatMap(CandidateVolume::position)
                 .filter(position -> position.id().equals(primary))
                 .isPresent();
@@ -81,7 +76,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         return VolumeReaders.trouble(candidate, situation)
                 .map(why -> down() + " and waits for volume " + volume.name() + ", which may have its newest data ("
                         + why + "); "
-                        + skipped.offer(volume, outage, situation.cluster().volumes()));
+                        + skipped.offer(volume, outage));
     }
 
     private boolean forRoom() {

@@ -65,11 +65,8 @@ final class Rejoin {
                 .isPresent()) {
             end(member, "it cannot start, and another pod may", draft);
         } else if (!(member.report() instanceof Reachable answer)) {
-            draft.because(
-                    Reason.Kind.UNSERVED,
-                    words
-                            + volume.map(its -> offer(member, its, outage, skipped, situation))
-                                    .orElse(""));
+            Optional<String> offer = volume.map(its -> offer(member, its, outage, skipped, situation));
+            draft.because(Reason.Kind.UNSERVED, words + offer.orElse(""));
         } else if (isOvertaken(member, answer, outage, situation)) {
             end(member, "another server has had its slots since", draft);
         } else if (volume.filter(its -> isIncomplete(member, answer, its, words, situation, draft))
@@ -101,8 +98,7 @@ final class Rejoin {
                 .or(() -> Optional.of(", which cannot start")
                         .filter(_ -> member.blocked() && !new StartSpec(volume, situation).hasFallback()));
         return trouble.filter(_ -> situation.isStuck())
-                .map(words -> words + "; "
-                        + skipped.offer(volume, outage, situation.cluster().volumes()))
+                .map(words -> words + "; " + skipped.offer(volume, outage))
                 .orElse("");
     }
 
@@ -133,7 +129,7 @@ final class Rejoin {
                                 && other.led()
                                 && !other.isSuperseded()
                                 && VolumeNotes.has(other.volume(), VolumeNotes.COMPLETE)
-                                && VolumeNotes.standing(other.volume()) != VolumeNotes.Standing.SKIPPED
+                                && !SkippedVolumes.isNoted(other.volume())
                                 && other.epoch() >= start.position().epoch());
     }
 

@@ -93,7 +93,7 @@ public final class RetireVolumesRule implements Rule.Repair {
             Optional<String> obstacle =
                     situation.formed() ? obstacle(volume, shard, witnesses, situation) : Optional.empty();
             if (shard.owner().filter(Member::serves).isPresent()
-                    && !VolumeNotesRule.isOutranked(volume, situation)
+                    && VolumeNotesRule.hasHigherEpoch(volume, shard.owner().get())
                     && !StrayVolumes.isDisplaced(volume, situation)) {
                 draft.advise(
                         "the unused volume " + volume.name()

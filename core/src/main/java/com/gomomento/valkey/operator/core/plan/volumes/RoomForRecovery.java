@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * Removes the cluster's own pods if they take the room that a shard needs to come back: in a ResourceQuota, or on the Kubernetes node of
  * its volume. Only pods go whose data a live primary has on its disk, or that have none.
  */
-final class RoomForRecovery {
+record RoomForRecovery(Situation situation, Draft draft) {
 
     /** On a volume: the UID of the last pod that was deleted for its sake, the time in seconds since 1970, and the number of such pods in a row. */
     static final String MADE = Markers.PREFIX + "room-made";
@@ -49,9 +49,6 @@ final class RoomForRecovery {
 
     /** How the scheduler says that other pods are in the way. */
     private static final Pattern CROWDED = Pattern.compile("Insufficient|Too many pods|anti-affinity|max volume count");
-
-    private final Situation situation;
-    private final Draft draft;
 
     /**
      * A pod for a volume lacks room.
@@ -74,11 +71,6 @@ final class RoomForRecovery {
         String text() {
             return podUid + " " + at.getEpochSecond() + " " + count;
         }
-    }
-
-    RoomForRecovery(Situation situation, Draft draft) {
-        this.situation = situation;
-        this.draft = draft;
     }
 
     /** Returns why Kubernetes has just refused the pod that is to start on a shard's best volume. */

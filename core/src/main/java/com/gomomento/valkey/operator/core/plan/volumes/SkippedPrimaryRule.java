@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
-import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 
 /**
  * Gap: a replica with older data takes over, because the user has skipped or deleted the last primary's volume.
@@ -34,7 +33,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     private static void giveUp(Volume volume, Member replica, Situation situation, Draft draft) {
         boolean skipped = new SkippedVolumes(situation).has(volume);
         if (skipped) {
-            draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name());
+            SkippedVolumes.note(volume, draft);
         }
         if (skipped || volume.terminating()) {
             draft.lost("shard " + replica.shard().index() + " goes on with the older data of pod " + replica.name()

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -21,11 +21,13 @@ final class SkippedVolumes {
     private static final String ANNOTATION = Markers.PREFIX + "skip-volumes";
 
     private final ClusterKey cluster;
+    private final List<Volume> volumes;
     private final String value;
     private final SortedSet<String> names;
 
     SkippedVolumes(Situation situation) {
         cluster = situation.metadata().key();
+        volumes = situation.cluster().volumes().own();
         value = situation.metadata().annotation(ANNOTATION).orElse("");
         names = names(value);
     }
@@ -41,7 +43,16 @@ final class SkippedVolumes {
     }
 
     boolean has(Volume volume) {
-        return isNamed(volume) || VolumeNotes.standing(volume) == VolumeNotes.Standing.SKIPPED;
+        return isNamed(volume) || isNoted(volume);
+    }
+
+    /** True if the volume's own note says that it is skipped. That note outlasts the cluster's annotation. */
+    static boolean isNoted(Volume volume) {
+        return VolumeNotes.standing(volume) == VolumeNotes.Standing.SKIPPED;
+    }
+
+    static void note(Volume volume, Draft draft) {
+        draft.volumes().note(volume, VolumeNotes.STANDING, VolumeNotes.Standing.SKIPPED.name());
     }
 
     private boolean isNamed(Volume volume) {
@@ -56,7 +67,7 @@ final class SkippedVolumes {
     }
 
     /** Returns what the user gets by skipping a volume, and the command for it. That repeats the names which are skipped already. */
-    String offer(Volume volume, Outage outage, Volumes volumes) {
+    String offer(Volume volume, Outage outage) {
         List<CandidateVolume> rest = outage.candidates().stream()
                 .filter(other -> !other.volume().equals(volume) && !has(other.volume()))
                 .toList();
@@ -73,7 +84,7 @@ final class SkippedVolumes {
                         rest.stream().anyMatch(CandidateVolume::isOutOfReach)
                                 ? "from an older volume, if one can be read"
                                 : "WITHOUT the shard's data, which no other volume has");
-        String next = volumes.own().stream()
+        String next = volumes.stream()
                 .filter(other -> other.equals(volume) || isNamed(other))
                 .map(Volume::name)
                 .collect(Collectors.joining(","));

@@ -95,20 +95,15 @@ final class StartPlacement {
         if (more.isEmpty() || !volume.bound()) {
             return placement;
         }
-        List<String> drained = all.entrySet().stream()
-                .filter(machine ->
-                        drains(machine.getValue(), placement).findAny().isPresent())
-                .flatMap(
-                        machine -> Stream.ofNullable(machine.getValue().labels().get(HOST)))
+        List<String> drained = all.values().stream()
+                .filter(machine -> drains(machine, placement).findAny().isPresent())
+                .flatMap(machine -> Stream.ofNullable(machine.labels().get(HOST)))
                 .sorted()
                 .toList();
         List<AffinityTerm> terms = new ArrayList<>(placement.affinity());
         if (!drained.isEmpty()) {
-            terms.add(new AffinityTerm(
-                    AffinityTerm.Kind.NODE,
-                    STRONGEST,
-                    "",
-                    List.of(new AffinityTerm.Requirement(HOST, "NotIn", drained))));
+            AffinityTerm.Requirement elsewhere = new AffinityTerm.Requirement(HOST, "NotIn", drained);
+            terms.add(new AffinityTerm(AffinityTerm.Kind.NODE, STRONGEST, "", List.of(elsewhere)));
         }
         return new Placement(
                 placement.zones(),

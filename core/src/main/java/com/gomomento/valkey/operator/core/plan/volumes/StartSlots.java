@@ -133,12 +133,8 @@ final class StartSlots {
         ShardId shard = best.volume().shard();
         List<Owner> others =
                 owners.stream().filter(owner -> !owner.shard().equals(shard)).toList();
-        SlotSet claimed = SlotSet.union(
-                others.stream().map(owner -> owner.position().slots()).toList());
-        SlotSet lostToOthers = SlotSet.union(others.stream()
-                .filter(owner -> owner.outranks(best))
-                .map(owner -> owner.position().slots())
-                .toList());
+        SlotSet claimed = union(others.stream());
+        SlotSet lostToOthers = union(others.stream().filter(owner -> owner.outranks(best)));
         Collection<OpenSlot> marks = marks(best, others);
         // The source has given these slots up, and the target had not yet saved that it owns them.
         SlotSet arrived = SlotSet.union(marks.stream()
@@ -181,10 +177,12 @@ final class StartSlots {
         if (best.led() || !best.slots().isEmpty()) {
             return best.slots();
         }
-        return SlotSet.union(owners.stream()
-                .filter(owner -> owner.shard().equals(best.volume().shard()))
-                .map(owner -> owner.position().slots())
-                .toList());
+        return union(owners.stream()
+                .filter(owner -> owner.shard().equals(best.volume().shard())));
+    }
+
+    private static SlotSet union(Stream<Owner> some) {
+        return SlotSet.union(some.map(owner -> owner.position().slots()).toList());
     }
 
     /** Returns the slots that are open on a volume or towards it, each with the server that leads the other end from now on. */
@@ -192,25 +190,16 @@ final class StartSlots {
         ShardId shard = best.volume().shard();
         SortedMap<Integer, OpenSlot> marks = new TreeMap<>();
         for (Owner other : others) {
+            NodeId lead = leads.getOrDefault(other.shard(), other.position().id());
             withNoted(other.shard(), other.open()).stream()
                     .filter(open -> shard.equals(shards.get(open.peer())))
-                    .forEach(open -> marks.put(
-                            open.slot(),
-                            new OpenSlot(
-                                    open.slot(),
-                                    !open.outgoing(),
-                                    leads.getOrDefault(
-                                            other.shard(), other.position().id()))));
+                    .forEach(open -> marks.put(open.slot(), new OpenSlot(open.slot(), !open.outgoing(), lead)));
         }
         for (OpenSlot open : withNoted(shard, best.openSlots())) {
             Optional<ShardId> other = Optional.ofNullable(shards.get(open.peer()));
             if (!other.equals(Optional.of(shard))) {
-                marks.put(
-                        open.slot(),
-                        new OpenSlot(
-                                open.slot(),
-                                open.outgoing(),
-                                other.map(leads::get).orElse(open.peer())));
+                NodeId lead = other.map(leads::get).orElse(open.peer());
+                marks.put(open.slot(), new OpenSlot(open.slot(), open.outgoing(), lead));
             }
         }
         return marks.values();

@@ -138,11 +138,8 @@ record StartSpec(Volume volume, Situation situation) {
     }
 
     private void fail(Draft draft) {
-        draft.volumes()
-                .note(
-                        volume,
-                        FAILED,
-                        situation.inputs().fingerprint() + " " + situation.now().getEpochSecond());
+        String text = situation.inputs().fingerprint() + " " + situation.now().getEpochSecond();
+        draft.volumes().note(volume, FAILED, text);
     }
 
     /** True if the next pod would differ from this member's. */

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -33,8 +34,7 @@ final class UnseenPromotions {
             return best;
         }
         return candidates.stream()
-                .filter(other ->
-                        other.state().equals(Optional.of(Reading.State.COMPLETE)) && !skipped.has(other.volume()))
+                .filter(other -> other.isComplete() && !skipped.has(other.volume()))
                 .filter(other -> hasOutvoted(other, best) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);
@@ -55,10 +55,7 @@ final class UnseenPromotions {
 
     /** True if the operator has known a replica's volume only as that of a primary. */
     private static boolean wasDemotedUnseen(CandidateVolume candidate) {
-        return !candidate.led()
-                && VolumeNotes.position(candidate.volume())
-                        .filter(noted -> noted.role() == Role.PRIMARY)
-                        .isPresent();
+        return !candidate.led() && isNotedAs(Role.PRIMARY, candidate);
     }
 
     /** True if {@code other} won an election against {@code best}. A superseded volume with a lower epoch did not: its partition was given up. */
@@ -75,9 +72,11 @@ final class UnseenPromotions {
     static boolean wasPromotedUnseen(CandidateVolume candidate) {
         return candidate.isOfPrimary()
                 && (VolumeNotes.standing(candidate.volume()) == VolumeNotes.Standing.HEIR
-                        || VolumeNotes.position(candidate.volume())
-                                .filter(noted -> noted.role() == Role.REPLICA)
-                                .isPresent());
+                        || isNotedAs(Role.REPLICA, candidate));
+    }
+
+    private static boolean isNotedAs(Role role, CandidateVolume candidate) {
+        return VolumeNotes.position(candidate.volume()).map(Position::role).equals(Optional.of(role));
     }
 
     private static Instant writtenAt(CandidateVolume candidate) {

@@ -78,7 +78,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         PrimaryEndpointSlice.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
         if (user.isEmpty()
-                && VolumeNotes.standing(volume) != Standing.SKIPPED
+                && !SkippedVolumes.isNoted(volume)
                 && isOutranked(volume, situation)
                 && !mayBeElected(volume, situation)) {
             notes.put(VolumeNotes.STANDING, Standing.SUPERSEDED.name());
@@ -139,14 +139,18 @@ public final class VolumeNotesRule implements Rule.Repair {
 
     /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data, and the data is not displaced. */
     static boolean isOutranked(Volume volume, Situation situation) {
+        return owner(volume, situation)
+                        .filter(owner -> !hasHigherEpoch(volume, owner))
+                        .isPresent()
+                && !StrayVolumes.isDisplaced(volume, situation);
+    }
+
+    static boolean hasHigherEpoch(Volume volume, Member owner) {
         long noted = VolumeNotes.position(volume)
                 .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))
                 .map(Position::epoch)
                 .orElse(0L);
-        return owner(volume, situation)
-                        .filter(owner -> owner.self().orElseThrow().epoch().value() >= noted)
-                        .isPresent()
-                && !StrayVolumes.isDisplaced(volume, situation);
+        return noted > owner.self().orElseThrow().epoch().value();
     }
 
     /** Returns the live primary of a volume's shard. */

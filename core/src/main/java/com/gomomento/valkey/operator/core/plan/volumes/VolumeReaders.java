@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -40,13 +41,12 @@ final class VolumeReaders {
 
     /** True if no server runs on a volume, or is about to. */
     static boolean isFree(Volume volume, Situation situation) {
-        return volume.stranger().isEmpty()
-                && situation
-                        .cluster()
-                        .volumes()
-                        .user(volume)
-                        .filter(user -> user.pod().isPresent())
-                        .isEmpty();
+        return volume.stranger().isEmpty() && userWithPod(volume, situation).isEmpty();
+    }
+
+    private static Optional<Member> userWithPod(Volume volume, Situation situation) {
+        Volumes volumes = situation.cluster().volumes();
+        return volumes.user(volume).filter(user -> user.pod().isPresent());
     }
 
     /** True if nothing is known that keeps a volume from being read. */
@@ -100,11 +100,7 @@ final class VolumeReaders {
         // The message offers to give up data, so it does not come while things are merely under way.
         Optional<String> inUse = volume.stranger()
                 .map(pod -> "pod " + pod + " still uses it")
-                .or(() -> situation
-                        .cluster()
-                        .volumes()
-                        .user(volume)
-                        .filter(user -> user.pod().isPresent())
+                .or(() -> userWithPod(volume, situation)
                         .map(member -> "pod " + member.name() + " is not known to have stopped"
                                 + member.machine()
                                         .map(name -> "; bring Kubernetes node " + name + " back if you can")

@@ -150,23 +150,20 @@ public final class BackupRuns {
 
     private void follow(Backup backup, Mover mover) {
         MoverReport report = mover.reportAt(situation.now());
+        BackupStatus status = backup.status();
         if (backup.isUnfinished()) {
-            write(backup, taken(backup.status(), mover, report));
-        } else if (report.stage() == MoverReport.Stage.COMPLETED
-                && backup.status().state() == BackupStatus.State.COMPLETED) {
+            write(backup, taken(status, mover, report));
+        } else if (report.stage() == MoverReport.Stage.COMPLETED && status.state() == BackupStatus.State.COMPLETED) {
             actions.add(new BackupAction.Delete(backup));
         } else if (report.stage() == MoverReport.Stage.COMPLETED) {
-            write(
-                    backup,
-                    backup.status()
-                            .in(BackupStatus.State.FAILED, backup.status().message(), false));
+            write(backup, status.in(BackupStatus.State.FAILED, status.message(), false));
         } else if (report.isFinal() || keepsBackupWaiting(mover) || QuotaRoom.isNeeded(situation)) {
             // The message of a failed backup keeps its cause.
-            String message = backup.status().state() == BackupStatus.State.FAILED
-                    ? backup.status().message()
+            String message = status.state() == BackupStatus.State.FAILED
+                    ? status.message()
                     : "expired, but its files could not be deleted yet: "
                             + (report.isFinal() ? report.message() : BackupWords.progress(report));
-            write(backup, failedOnce(backup.status(), message, true));
+            write(backup, failedOnce(status, message, true));
         }
     }
 

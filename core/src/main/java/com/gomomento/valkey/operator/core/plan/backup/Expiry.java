@@ -56,17 +56,16 @@ public final class Expiry {
                 .toList();
         return IntStream.range(0, counted.size())
                 .filter(i -> retention.count().filter(count -> i >= count).isPresent()
-                        || retention
-                                .maxAge()
-                                .filter(age -> counted.get(i)
-                                        .takenOrCreatedAt()
-                                        .plus(age)
-                                        .isBefore(now))
-                                .isPresent())
+                        || isTooOld(counted.get(i), retention, now))
                 .mapToObj(counted::get)
                 .filter(backup -> good.stream()
                         .anyMatch(other ->
                                 other.note().original().isEmpty() && Backup.BY_AGE.compare(other, backup) > 0));
+    }
+
+    private static boolean isTooOld(Backup backup, BackupSpec.Retention retention, Instant now) {
+        Optional<Instant> end = retention.maxAge().map(backup.takenOrCreatedAt()::plus);
+        return end.filter(now::isAfter).isPresent();
     }
 
     /** Returns the store of a backup that has run. If the spec still names that place, its credentials are the newer ones. */

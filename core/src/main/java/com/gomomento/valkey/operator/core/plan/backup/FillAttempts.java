@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
+import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
@@ -19,19 +20,9 @@ import java.util.SortedMap;
  * Takes a restore or an import one step further. An attempt belongs to the primaries that it began with. If one of them is replaced, its
  * successor may lack keys that the mover has written, so the attempt counts for nothing (invariant S27).
  */
-final class FillAttempts {
+record FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situation situation) {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
-
-    private final FillSource.Known source;
-    private final Optional<MoverShards> shards;
-    private final Situation situation;
-
-    FillAttempts(FillSource.Known source, Optional<MoverShards> shards, Situation situation) {
-        this.source = source;
-        this.shards = shards;
-        this.situation = situation;
-    }
 
     /** Returns a digest of what a mover reads, and where it writes. */
     static String inputs(FillSource.Known source, MoverShards shards) {
@@ -66,12 +57,9 @@ final class FillAttempts {
                 .isPresent()) {
             return interrupted(fill, source.what() + " anew, because a primary or the spec has changed");
         }
-        Optional<Mover> mover = situation
-                .cluster()
-                .kubernetes()
-                .backups()
-                .mover(fill.user())
-                .filter(pod -> pod.token().equals(fill.token()));
+        BackupView view = situation.cluster().kubernetes().backups();
+        Optional<Mover> mover =
+                view.mover(fill.user()).filter(pod -> pod.token().equals(fill.token()));
         if (mover.isPresent()) {
             return follow(fill, mover.get().reportAt(situation.now()));
         }
@@ -122,10 +110,8 @@ final class FillAttempts {
 
     private Fill failed(Fill fill, String why) {
         int failures = fill.attempt().failures() + 1;
-        Instant retry = situation
-                .now()
-                .plus(Backoff.after(failures, FIRST_RETRY, LONGEST_RETRY))
-                .truncatedTo(ChronoUnit.SECONDS);
+        Duration pause = Backoff.after(failures, FIRST_RETRY, LONGEST_RETRY);
+        Instant retry = situation.now().plus(pause).truncatedTo(ChronoUnit.SECONDS);
         return fill.in(Fill.State.PENDING, source.what() + " has failed, and is tried again: " + why)
                 .with(new Fill.Attempt(fill.attempt().number(), "", failures, Optional.of(retry)));
     }

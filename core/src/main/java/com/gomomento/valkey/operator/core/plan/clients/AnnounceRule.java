@@ -115,9 +115,7 @@ public final class AnnounceRule implements Rule.Repair {
                         .getOrDefault(portDirective(situation), "0")
                         .equals("0"));
         boolean silentPrimary = situation.members().values().stream()
-                .filter(Member::silent)
-                .flatMap(member -> member.nodeId().stream())
-                .anyMatch(id -> !situation.believedSlots(id).isEmpty());
+                .anyMatch(member -> member.silent() && situation.cluster().isBelievedOwner(member));
         return (begun || !silentPrimary)
                 && situation.live().stream()
                         .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));

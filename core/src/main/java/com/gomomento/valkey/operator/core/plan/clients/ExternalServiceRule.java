@@ -43,15 +43,9 @@ public final class ExternalServiceRule implements Rule.Repair {
         } else if (ClientObjectWrites.mayHave(external.get().service(), NAME, situation, draft)) {
             PodPorts ports = new PodPorts(situation);
             String announced = announced(external.get(), present, situation, draft);
-            ClientObjectWrites.ensure(
-                    NAME,
-                    new ClientObject.Service(
-                            NAME,
-                            external.get().service(),
-                            ports.all(external.get().firstPort()),
-                            announced),
-                    situation,
-                    draft);
+            ClientObject.Service wanted = new ClientObject.Service(
+                    NAME, external.get().service(), ports.all(external.get().firstPort()), announced);
+            ClientObjectWrites.ensure(NAME, wanted, situation, draft);
             lead(ports, situation, draft);
         }
     }

@@ -50,12 +50,9 @@ public final class PrimaryRouteRule implements Rule.Repair {
     private static void leadTo(Member primary, Situation situation, Draft draft) {
         if (primary.serves()) {
             Term term = new Term(primary.self().orElseThrow().epoch().value(), primary.liveId());
-            ClientObjectWrites.ensure(
-                    ServiceName.PRIMARY,
-                    ClientObject.EndpointSlice.ofPrimary(
-                            primary.name(), primary.asPeer().ip(), term),
-                    situation,
-                    draft);
+            ClientObject slice = ClientObject.EndpointSlice.ofPrimary(
+                    primary.name(), primary.asPeer().ip(), term);
+            ClientObjectWrites.ensure(ServiceName.PRIMARY, slice, situation, draft);
             return;
         }
         Optional<String> obstacle = situation.members().values().stream()

@@ -110,7 +110,7 @@ public final class FollowRule implements Rule.Repair {
                         .filter(heir -> !heir.slots().isEmpty())
                         .filter(heir -> shard.members().stream()
                                 .allMatch(mate -> mate.is(heir)
-                                        || (mate.lost() && mate.ended())
+                                        || mate.ended()
                                         || (mate.live() && mate.follows().equals(heir.nodeId()))
                                         || isNewcomer(mate, situation)))
                         .filter(heir -> situation.live().stream()

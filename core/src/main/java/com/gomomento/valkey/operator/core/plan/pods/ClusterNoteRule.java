@@ -14,10 +14,10 @@ import com.gomomento.valkey.operator.core.plan.situation.ClusterMetadata;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Gap: the note for a later cluster of this name is out of date.
@@ -52,15 +52,14 @@ public final class ClusterNoteRule implements Rule.Repair {
         }
         ClusterNote note = cluster.wantedNote(view, served).with(DataHistory.ancestry(situation));
         Marks.Change change = Marks.Change.setting(Metadata.of(Map.of(), Map.of(ClusterNote.ANNOTATION, note.text())));
-        Stream.of(
-                        view.config()
-                                .filter(config -> !config.note().equals(Optional.of(note)))
-                                .map(ObjectView.Config::object),
-                        Optional.of(new ObjectRef(
-                                        ObjectRef.Kind.CLUSTER, cluster.key().name(), cluster.uid(), ""))
-                                .filter(_ -> !cluster.note().equals(Optional.of(note))))
-                .flatMap(Optional::stream)
-                .forEach(object -> draft.actQuietly(new ObjectAction.Mark(object, "the note for a restore", change)));
+        List<ObjectRef> outdated = new ArrayList<>();
+        if (!view.config().get().note().equals(Optional.of(note))) {
+            outdated.add(view.config().get().object());
+        }
+        if (!cluster.note().equals(Optional.of(note))) {
+            outdated.add(new ObjectRef(ObjectRef.Kind.CLUSTER, cluster.key().name(), cluster.uid(), ""));
+        }
+        outdated.forEach(object -> draft.actQuietly(new ObjectAction.Mark(object, "the note for a restore", change)));
     }
 
     private static void tell(List<String> earlier, Situation situation, Draft draft) {

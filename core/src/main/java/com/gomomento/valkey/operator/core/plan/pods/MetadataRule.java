@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,13 +37,8 @@ public final class MetadataRule implements Rule.Change {
         Metadata common = situation.spec().commonMetadata();
         int most = draft.actions().size() + MOST_WRITES;
         int outdated = 0;
-        for (ObjectView.Marked marked : situation
-                .cluster()
-                .kubernetes()
-                .details()
-                .objects()
-                .map(ObjectView::marked)
-                .orElse(List.of())) {
+        Optional<ObjectView> view = situation.cluster().kubernetes().details().objects();
+        for (ObjectView.Marked marked : view.map(ObjectView::marked).orElse(List.of())) {
             ObjectRef object = marked.object();
             Metadata own = own(object, situation);
             Marks.Change change = marked.marks().towards(common, own);
@@ -66,7 +62,6 @@ public final class MetadataRule implements Rule.Change {
 
     /** Returns what another rule writes to this object. */
     private static Metadata own(ObjectRef object, Situation situation) {
-
         if (object.kind().isPod()) {
             return new Metadata(situation.spec().podLabels(), situation.spec().podAnnotations());
         }

@@ -106,8 +106,7 @@ public final class RetireRule implements Rule.Repair {
 
     private static void delete(Member member, int graceSeconds, Draft draft) {
         if (member.pod().isPresent()) {
-            PodView pod = member.pod().get();
-            draft.act(new KubernetesAction.DeletePod(pod, graceSeconds));
+            draft.act(new KubernetesAction.DeletePod(member.pod().get(), graceSeconds));
         } else if (member.recorded()) {
             draft.act(new KubernetesAction.DeleteRecord(
                     member.name(), member.record().uid()));

@@ -112,8 +112,7 @@ public final class FailedHandovers {
     private static boolean hasJustFailed(Member primary, Situation situation) {
         return replicas(primary, situation)
                 .flatMap(member ->
-                        Optional.ofNullable(situation.ledger().pending().get(ValkeyAction.Failover.key(member.name())))
-                                .stream())
+                        Stream.ofNullable(situation.ledger().pending().get(ValkeyAction.Failover.key(member.name()))))
                 .anyMatch(shows -> !shows.isAfter(situation.now()));
     }
 

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +39,9 @@ public final class HandoverRule implements Rule.Change {
     public void apply(Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
             Optional<Member> primary = situation.primaryOf(shard);
-            Optional<Seat> seat = shard.seats().stream()
-                    .filter(any -> primary.filter(
-                                    owner -> any.replaced().stream().anyMatch(owner::is))
-                            .isPresent())
-                    .findFirst();
+            Optional<Seat> seat = primary.flatMap(owner -> shard.seats().stream()
+                    .filter(any -> any.replaced().stream().anyMatch(owner::is))
+                    .findFirst());
             if (shard.wanted() && seat.isPresent()) {
                 handOver(shard, primary.orElseThrow(), seat.get().keeper().orElseThrow(), situation, draft);
             } else if (shard.wanted()) {
@@ -144,10 +143,8 @@ public final class HandoverRule implements Rule.Change {
                     || shard.live().stream().anyMatch(lead -> lead.follows().isPresent() && isFollowed(lead, shard));
         }
         Member owner = shard.owner().get();
-        boolean justTaken = Optional.ofNullable(
-                        situation.ledger().pending().get(ValkeyAction.Failover.key(owner.name())))
-                .filter(situation.now()::isBefore)
-                .isPresent();
+        Instant shows = situation.ledger().pending().get(ValkeyAction.Failover.key(owner.name()));
+        boolean justTaken = shows != null && situation.now().isBefore(shows);
         if (justTaken && !shard.live().stream().allMatch(member -> member.is(owner) || member.inSync())) {
             return true;
         }

@@ -11,7 +11,6 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,9 +43,7 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
                     stray, situation.cluster(), situation.spec().shards());
             Optional<Member> heir = own.stream()
                     .filter(member -> Succession.takes(member, stray, situation))
-                    .max(Comparator.comparing((Member member) ->
-                                    member.answer().orElseThrow().offset())
-                            .thenComparing(Comparator.comparing(Member::name).reversed()));
+                    .max(TakeoverRule.BY_DATA);
             Optional<String> obstacle = heir.isEmpty()
                     ? Optional.of("a replica of that shard is in sync")
                     : obstacle(stray, situation, draft);
@@ -79,7 +76,7 @@ public final class MisplacedPrimaryRule implements Rule.Repair {
                         .noneMatch(member -> situation.cluster().isBelievedOwner(member))
                 && shard.live().stream()
                         .allMatch(member -> member.follows()
-                                .map(situation.standingById()::get)
+                                .flatMap(situation::standing)
                                 .filter(lead -> lead.serves()
                                         && lead.ownsSlots()
                                         && !lead.shard().equals(shard.id())

@@ -41,22 +41,21 @@ public final class SpreadRule implements Rule.Change {
         }
         CrowdedNode crowded = new CrowdedNode(situation);
         crowded.fullest()
-                .ifPresent(fullest -> step(fullest, crowded, situation).ifPresent(step -> {
-                    Optional<String> obstacle = Succession.obstacle(step.heir(), step.owner(), situation);
-                    draft.because(
-                            Reason.Kind.PROGRESS,
-                            crowded.primariesOn(fullest) + "; pod "
-                                    + step.heir().name() + " becomes the primary in place of "
-                                    + step.owner().name(),
-                            obstacle);
-                    if (obstacle.isEmpty() && !FailedHandovers.mustWait(step.owner(), situation, draft)) {
-                        draft.disrupt(new ValkeyAction.Failover(
-                                step.heir().name(),
-                                step.heir().liveId(),
-                                step.owner().liveId(),
-                                ValkeyAction.Failover.Mode.SPREAD));
-                    }
-                }));
+                .ifPresent(fullest -> step(fullest, crowded, situation)
+                        .ifPresent(step ->
+                                handOver(step.owner(), step.heir(), crowded.primariesOn(fullest), situation, draft)));
+    }
+
+    private static void handOver(Member owner, Member heir, String why, Situation situation, Draft draft) {
+        Optional<String> obstacle = Succession.obstacle(heir, owner, situation);
+        draft.because(
+                Reason.Kind.PROGRESS,
+                why + "; pod " + heir.name() + " becomes the primary in place of " + owner.name(),
+                obstacle);
+        if (obstacle.isEmpty() && !FailedHandovers.mustWait(owner, situation, draft)) {
+            draft.disrupt(new ValkeyAction.Failover(
+                    heir.name(), heir.liveId(), owner.liveId(), ValkeyAction.Failover.Mode.SPREAD));
+        }
     }
 
     private record Step(Member owner, Member heir) {}

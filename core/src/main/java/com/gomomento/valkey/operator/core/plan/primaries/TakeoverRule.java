@@ -44,7 +44,7 @@ public final class TakeoverRule implements Rule.Repair {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** By received data, most last. Of equal replicas, the first by name counts as the greatest. */
-    private static final Comparator<Member> BY_DATA = Comparator.comparing(
+    static final Comparator<Member> BY_DATA = Comparator.comparing(
                     (Member member) -> member.answer().orElseThrow().offset())
             .thenComparing(Comparator.comparing(Member::name).reversed());
 

@@ -27,27 +27,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Brings one running pod to another size, a step in each plan. */
-final class MemberSize {
+record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation, Draft draft) {
 
     /** The millicores that a source gets during a full sync. A faster sync needs less memory. */
     private static final long CPU_FOR_COPIES = 1000;
 
     /** More memory is asked for in eighths of what the pod has of its own, so that a changing load does not resize it again and again. */
     private static final int STEPS = 8;
-
-    private final Member member;
-    private final PodView pod;
-    private final Sizing sizing;
-    private final Situation situation;
-    private final Draft draft;
-
-    MemberSize(Member member, PodView pod, Sizing sizing, Situation situation, Draft draft) {
-        this.member = member;
-        this.pod = pod;
-        this.sizing = sizing;
-        this.situation = situation;
-        this.draft = draft;
-    }
 
     /**
      * Gives the server what it may need while it is copied. The pod notes it first. So whoever sees more memory than the spec says knows

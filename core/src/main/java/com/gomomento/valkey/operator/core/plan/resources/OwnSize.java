@@ -90,17 +90,15 @@ record OwnSize(Member member, PodView pod, Sizing sizing, PodLimits limits, Situ
     /** Undoes, once, a resize by somebody else that took resources away. A size set at admission is the namespace's policy, and stays. */
     private void answerOthers() {
         Limits asked = sizing.asked();
+        Limits made = asMade();
+        Limits own = noted().own();
         Limits least = new Limits(
-                Math.max(
-                        asked.cpuMillis(),
-                        Math.min(asMade().cpuMillis(), noted().own().cpuMillis())),
-                Math.max(
-                        asked.memoryBytes(),
-                        Math.min(asMade().memoryBytes(), noted().own().memoryBytes())));
+                Math.max(asked.cpuMillis(), Math.min(made.cpuMillis(), own.cpuMillis())),
+                Math.max(asked.memoryBytes(), Math.min(made.memoryBytes(), own.memoryBytes())));
         if (!least.equals(asked) && !pod.details().asCreated() && !noted().setBack()) {
             tell(Journal.Level.WARN, "pod was resized by somebody else, setting it back");
             MemberSize.noteSize(pod, least.memoryBytes(), new SizeNote(least, 0, true), draft);
-        } else if (asked.cpuMillis() >= asMade().cpuMillis() && asked.memoryBytes() >= asMade().memoryBytes()) {
+        } else if (asked.cpuMillis() >= made.cpuMillis() && asked.memoryBytes() >= made.memoryBytes()) {
             tell(Journal.Level.DEBUG, "pod keeps more CPU or memory than its configuration says");
         }
     }

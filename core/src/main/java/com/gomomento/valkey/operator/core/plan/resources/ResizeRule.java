@@ -67,22 +67,12 @@ public final class ResizeRule implements Rule.Repair {
             if (pod.isEmpty()
                     && FullSyncMemory.isCopied(member, situation)
                     && FullSyncMemory.isLacking(member, situation)) {
-                tellLack(
-                        member,
-                        FullSyncMemory.needed(member, situation),
-                        "a full sync",
-                        Optional.of("it was deleted"),
-                        situation,
-                        draft);
+                long needed = FullSyncMemory.needed(member, situation);
+                tellLack(member, needed, "a full sync", Optional.of("it was deleted"), situation, draft);
             }
             if (pod.isPresent() && !(fits && setsMaxmemory(member, pod.get(), situation, draft))) {
-                apply(
-                        member,
-                        pod.get(),
-                        fits && changing.contains(member),
-                        backedUp.contains(member.name()),
-                        situation,
-                        draft);
+                boolean changes = fits && changing.contains(member);
+                resize(member, pod.get(), changes, backedUp.contains(member.name()), situation, draft);
             }
         }
     }
@@ -120,7 +110,7 @@ public final class ResizeRule implements Rule.Repair {
                 && ShardMemory.limits(member, situation).isPresent();
     }
 
-    private static void apply(
+    private static void resize(
             Member member, PodView pod, boolean changes, boolean backedUp, Situation situation, Draft draft) {
         boolean copied = FullSyncMemory.isCopied(member, situation) || draft.isCopySource(member);
         // A server has one child process at a time, and a full sync needs more than a rewrite.
@@ -129,20 +119,16 @@ public final class ResizeRule implements Rule.Repair {
                 ? FullSyncMemory.needed(member, situation)
                 : forks ? FullSyncMemory.neededForRewrite(member, situation) : 0;
         if (forks && FullSyncMemory.lacks(needed, member, situation)) {
-            tellLack(
-                    member,
-                    needed,
-                    copied ? "a full sync" : "a rewrite of its append-only file",
-                    MemberSize.refusalOfRoom(pod, situation),
-                    situation,
-                    draft);
+            String purpose = copied ? "a full sync" : "a rewrite of its append-only file";
+            tellLack(member, needed, purpose, MemberSize.refusalOfRoom(pod, situation), situation, draft);
         }
-        Optional<Resources> made = ShardMemory.limits(member, situation).map(PodLimits::made);
-        if (made.isEmpty()) {
+        Optional<PodLimits> limits = ShardMemory.limits(member, situation);
+        if (limits.isEmpty()) {
             return;
         }
+        Resources made = limits.get().made();
         // A pod whose limits somebody else has set can borrow memory, too. Its note records its own size.
-        boolean lacksNote = !made.get().limitsBoth()
+        boolean lacksNote = !made.limitsBoth()
                 && FullSyncMemory.noted(pod) > 0
                 && SizeNote.of(pod).isEmpty();
         if (pod.sizing().isEmpty() || lacksNote) {
@@ -152,13 +138,13 @@ public final class ResizeRule implements Rule.Repair {
             return;
         }
         MemberSize size = new MemberSize(member, pod, pod.sizing().get(), situation, draft);
-        if (copied && size.makeRoom(made.get(), needed)) {
+        if (copied && size.makeRoom(made, needed)) {
             return;
         }
         // A backup or a rewrite may be waiting for just this change.
         if ((backedUp || forks)
                 && !changes
-                && size.makeRoom(made.get(), backedUp ? FullSyncMemory.neededForBackup(member, situation) : needed)) {
+                && size.makeRoom(made, backedUp ? FullSyncMemory.neededForBackup(member, situation) : needed)) {
             return;
         }
         if (changes) {
@@ -168,14 +154,7 @@ public final class ResizeRule implements Rule.Repair {
                 && !awaitsItsMaxmemory(member, situation)
                 // If only the size differs, its Kubernetes node has no room for it yet, and the kubelet goes on trying.
                 && !situation.inputs().differsInSizeOnly(member)) {
-            new OwnSize(
-                            member,
-                            pod,
-                            pod.sizing().get(),
-                            ShardMemory.limits(member, situation).orElseThrow(),
-                            situation,
-                            draft)
-                    .keep();
+            new OwnSize(member, pod, pod.sizing().get(), limits.get(), situation, draft).keep();
         }
     }
 

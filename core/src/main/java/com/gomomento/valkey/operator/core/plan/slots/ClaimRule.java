@@ -50,6 +50,8 @@ public final class ClaimRule implements Rule.Repair {
     /** Gossip has reached all nodes long before this time is over. */
     private static final Duration KNOWN_BY_ALL = Duration.ofSeconds(30);
 
+    private static final String ASSIGNING = "assigning the slots";
+
     @Override
     public void apply(Situation situation, Draft draft) {
         SlotSet free = situation.cluster().free();
@@ -69,7 +71,7 @@ public final class ClaimRule implements Rule.Repair {
                 awaited.map(member -> member.name() + " answers").or(() -> obstacle(situation));
         if (obstacle.isPresent()) {
             if (situation.formed() && !situation.hasBeenActive() && awaited.isEmpty()) {
-                draft.because(Reason.Kind.PROGRESS, "assigning the slots");
+                draft.because(Reason.Kind.PROGRESS, ASSIGNING);
             }
             draft.waitUntil(obstacle.get());
             return;
@@ -84,7 +86,7 @@ public final class ClaimRule implements Rule.Repair {
                 draft.waitUntil("the status tells of the restore or import");
                 return;
             }
-            draft.because(Reason.Kind.PROGRESS, "assigning the slots");
+            draft.because(Reason.Kind.PROGRESS, ASSIGNING);
             draft.act(new KubernetesAction.MarkFormed());
             return;
         }
@@ -105,7 +107,7 @@ public final class ClaimRule implements Rule.Repair {
                         free.size() + " of " + SlotSet.COUNT + " slots have no owner, assigning them");
             }
         } else {
-            draft.because(Reason.Kind.PROGRESS, "assigning the slots");
+            draft.because(Reason.Kind.PROGRESS, ASSIGNING);
         }
         claim(situation, draft, free);
     }
@@ -223,9 +225,7 @@ public final class ClaimRule implements Rule.Repair {
         }
         boolean awayWithSlots = shard.members().stream()
                 .anyMatch(member -> (member.lost() || silentForLong(member, situation))
-                        && member.nodeId()
-                                .filter(id -> !situation.believedSlots(id).isEmpty())
-                                .isPresent());
+                        && situation.cluster().isBelievedOwner(member));
         // Between the end of one server and the start of the next, its shard has no member.
         boolean ends = situation.deaths().crashing(shard.id()).isPresent()
                 && shard.live().isEmpty();

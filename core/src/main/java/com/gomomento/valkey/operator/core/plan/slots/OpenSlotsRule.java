@@ -108,7 +108,7 @@ public final class OpenSlotsRule implements Rule.Repair {
         // The primary may have no slots. Its replica's open slots must be closed all the same, because they keep the
         // other ends from taking part in any other move.
         Optional<Member> primary = replica.follows()
-                .map(situation.standingById()::get)
+                .flatMap(situation::standing)
                 .filter(followed -> followed.live() && isPrimary(followed));
         if (!slots.isEmpty() && primary.isPresent() && replica.inSync()) {
             draft.because(
@@ -167,10 +167,10 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static boolean gone(NodeId id, Situation situation) {
-        Optional<Member> member = member(id, situation);
-        return member.isEmpty()
-                || (member.get().ended()
-                        && situation.shardOf(member.get()).live().isEmpty());
+        return member(id, situation)
+                .map(member ->
+                        member.ended() && situation.shardOf(member).live().isEmpty())
+                .orElse(true);
     }
 
     private static Optional<Member> member(NodeId id, Situation situation) {

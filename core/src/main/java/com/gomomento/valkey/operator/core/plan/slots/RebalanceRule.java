@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
+import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -143,19 +144,8 @@ public final class RebalanceRule implements Rule.Change {
                         move -> arrivingBytes[move.to()] += distribution.bytes(move.slots(), holders.get(move.from())));
         Optional<String> first = Optional.empty();
         for (SlotMoves.Move move : distribution.moves()) {
-            SlotHolder source = holders.get(move.from());
-            SlotHolder target = holders.get(move.to());
-            SlotSet atOnce = distribution.first(move.slots().first(MAX_SLOTS_A_MOVE), source, MAX_BYTES_A_MOVE);
-            Optional<String> obstacle = start(
-                    source,
-                    target,
-                    move,
-                    atOnce,
-                    distribution.bytes(atOnce, source),
-                    arrivingBytes[move.to()],
-                    situation,
-                    busy,
-                    draft);
+            Optional<String> obstacle =
+                    start(move, holders, distribution, arrivingBytes[move.to()], situation, busy, draft);
             obstacle.ifPresent(draft::waitUntil);
             first = first.or(() -> obstacle);
         }
@@ -172,15 +162,15 @@ public final class RebalanceRule implements Rule.Change {
 
     /** Starts a move, or returns what it waits for; empty, too, if users were told that already. */
     private static Optional<String> start(
-            SlotHolder from,
-            SlotHolder to,
             SlotMoves.Move move,
-            SlotSet atOnce,
-            long atOnceBytes,
+            List<SlotHolder> holders,
+            SlotDistribution distribution,
             long arrivingBytes,
             Situation situation,
             Set<NodeId> busy,
             Draft draft) {
+        SlotHolder from = holders.get(move.from());
+        SlotHolder to = holders.get(move.to());
         if (cannotStart(to.shard())) {
             draft.resharding().waitForPods();
         }
@@ -210,15 +200,13 @@ public final class RebalanceRule implements Rule.Change {
         if (obstacle.isPresent()) {
             return obstacle;
         }
+        SlotSet atOnce = distribution.first(move.slots().first(MAX_SLOTS_A_MOVE), from, MAX_BYTES_A_MOVE);
         SlotSet slots = atOnce.first(FailedMoves.atMost(MAX_SLOTS_A_MOVE, source, target));
         // A cache that evicts is always full, and a new shard fills up while slots still move to it. So these slots
         // need not fit, as long as the target gets no more slots than the source keeps.
-        if (!fits(arrivingBytes, target)
-                && !((MemoryFit.evicts(situation.spec().resolved())
-                                // Keys that don't expire stay, so they need as much room as before.
-                                || (MemoryFit.evictsWhatExpires(situation.spec().resolved())
-                                        && isAsBig(target, source)))
-                        && to.slots().size() + move.slots().size() <= kept(from, move))) {
+        boolean staysSmaller = to.slots().size() + move.slots().size()
+                <= from.slots().size() - move.slots().size();
+        if (!fits(arrivingBytes, target) && !(evictsToFit(target, source, situation) && staysSmaller)) {
             draft.resharding().waitForPods();
             draft.because(
                     Reason.Kind.BLOCKED,
@@ -233,7 +221,8 @@ public final class RebalanceRule implements Rule.Change {
                             + " stay there until a primary that is down is back or replaced, because the other primaries would lose their majority");
             return Optional.empty();
         }
-        if (method == Method.ATOMIC && FullSyncMemory.isLackingToMove(atOnceBytes, source, situation)) {
+        if (method == Method.ATOMIC
+                && FullSyncMemory.isLackingToMove(distribution.bytes(atOnce, from), source, situation)) {
             draft.copiesFrom(source);
             return Optional.of(source.name() + " has the memory for a full sync");
         }
@@ -363,24 +352,22 @@ public final class RebalanceRule implements Rule.Change {
         return memory.maxBytes() == 0 || memory.usedBytes() + arrivingBytes <= memory.maxBytes();
     }
 
+    private static boolean evictsToFit(Member target, Member source, Situation situation) {
+        ClusterSpec spec = situation.spec().resolved();
+        // Keys that don't expire stay, so they need as much room as before.
+        return MemoryFit.evicts(spec) || (MemoryFit.evictsWhatExpires(spec) && isAsBig(target, source));
+    }
+
     private static boolean isAsBig(Member target, Member source) {
         long room = target.answer().orElseThrow().memory().maxBytes();
         long had = source.answer().orElseThrow().memory().maxBytes();
         return room == 0 || (had > 0 && room >= had);
     }
 
-    private static int kept(SlotHolder from, SlotMoves.Move move) {
-        return from.slots().size() - move.slots().size();
-    }
-
     /** True if Kubernetes can't place or start some pod of a shard. */
     private static boolean cannotStart(Shard shard) {
         return shard.standing().stream()
                 .anyMatch(member -> member.pod().flatMap(PodView::trouble).isPresent());
-    }
-
-    private static ServerVersion version(Member member) {
-        return ServerVersion.parse(member.answer().orElseThrow().version());
     }
 
     /** Chooses atomic migration if both ends support it. A server with a module that has not opted in refuses it, but says so only when asked. */
@@ -398,6 +385,6 @@ public final class RebalanceRule implements Rule.Change {
     }
 
     private static boolean atomic(Member member) {
-        return version(member).compareTo(ATOMIC_SINCE) >= 0;
+        return ServerVersion.parse(member.answer().orElseThrow().version()).compareTo(ATOMIC_SINCE) >= 0;
     }
 }

@@ -73,10 +73,8 @@ public final class SlotMoves {
                         .thenComparing(i -> i));
         int share = total / stayers.size();
         int odd = total % stayers.size();
-        int[] balance = new int[holders.size()];
-        for (int i = 0; i < holders.size(); i++) {
-            balance[i] = holders.get(i).slots().size();
-        }
+        int[] balance =
+                holders.stream().mapToInt(holder -> holder.slots().size()).toArray();
         for (int rank = 0; rank < stayers.size(); rank++) {
             balance[stayers.get(rank)] -= share + (rank < odd ? 1 : 0);
         }

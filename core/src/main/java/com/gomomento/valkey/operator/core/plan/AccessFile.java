@@ -168,7 +168,7 @@ public final class AccessFile {
             return Optional.of("user " + name + " has a rule with a control character");
         }
         // The server ends a selector at the first word that ends with a parenthesis, even inside a pattern.
-        return List.of(rule.split(" ", -1)).stream()
+        return Stream.of(rule.split(" ", -1))
                 .filter(token -> token.startsWith("(") || token.endsWith(")"))
                 .findFirst()
                 .map(token -> "user " + name + " has the rule '" + token

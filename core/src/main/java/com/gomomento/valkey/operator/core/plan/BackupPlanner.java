@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.backup.BackupRuns;
 import com.gomomento.valkey.operator.core.plan.backup.Expiry;
 import com.gomomento.valkey.operator.core.plan.backup.Movers;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
 import com.gomomento.valkey.operator.core.plan.situation.DataHistory;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -48,27 +49,15 @@ public final class BackupPlanner {
         BackupView view = seen.get();
         List<BackupAction> actions = new ArrayList<>(
                 Expiry.actions(declaration.uid(), declaration.details().backup(), view, published, now));
-        published
-                .details()
-                .backup()
-                .flatMap(BackupSummary::next)
-                .filter(due -> !due.isAfter(now)
-                        && plan.status()
-                                .details()
-                                .backup()
-                                .flatMap(BackupSummary::next)
-                                .equals(Optional.of(due)))
+        nextBackup(published)
+                .filter(due -> !due.isAfter(now) && nextBackup(plan.status()).equals(Optional.of(due)))
                 .ifPresent(due -> actions.add(new BackupAction.Create(
                         Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
         // Most steps have nothing to do with a mover, and are spared a second look at the members.
         if (published.unfinishedFill().isPresent() || view.hasWork()) {
-            ObservedCluster cluster = ObservedCluster.of(
-                    declaration,
-                    observation,
-                    Optional.of(published),
-                    ledger,
-                    ledger.details().memories(),
-                    now);
+            Memories memories = ledger.details().memories();
+            ObservedCluster cluster =
+                    ObservedCluster.of(declaration, observation, Optional.of(published), ledger, memories, now);
             // Backups and refills go on while the spec can't be used.
             ledger.lastGood()
                     .map(spec -> Situation.of(declaration, spec, Situation.Basis.DECLARED, cluster))
@@ -107,6 +96,10 @@ public final class BackupPlanner {
     /** Returns the writes for ValkeyBackups whose cluster does not exist. */
     public static List<BackupAction.WriteStatus> withoutCluster(List<Backup> backups) {
         return BackupRuns.withoutCluster(backups);
+    }
+
+    private static Optional<Instant> nextBackup(ClusterStatus status) {
+        return status.details().backup().flatMap(BackupSummary::next);
     }
 
     private static boolean changesServers(Action action) {

@@ -49,7 +49,7 @@ public final class Guards {
             case ValkeyAction.Failover failover -> failover(failover, now);
             case ValkeyAction.MoveSlots move -> move(move, now);
             case ValkeyAction.CloseSlots close -> close(close, now);
-            case ValkeyAction.SetDirectives ignored -> new Go();
+            case ValkeyAction.SetDirectives _ -> new Go();
             case ValkeyAction.BumpEpoch bump ->
                 now.role() == Role.PRIMARY || bump.floor() > 0
                         ? new Go()

@@ -114,6 +114,7 @@ public sealed interface KubernetesAction extends Action {
                 List<String> avoids) {
             this(name, shard, ordinal, replaces, spec, template, aclFile, avoids, MemberDetails.NONE);
         }
+
         /** Creates a member that may run wherever its placement allows. */
         public CreateMember(
                 NodeName name,
@@ -128,39 +129,25 @@ public sealed interface KubernetesAction extends Action {
 
         /** Returns a copy that avoids these Kubernetes nodes, too. */
         public CreateMember avoiding(Collection<String> machines) {
-            return new CreateMember(
-                    name,
-                    shard,
-                    ordinal,
-                    replaces,
-                    spec,
-                    template,
-                    aclFile,
-                    Stream.concat(avoids.stream(), machines.stream())
-                            .distinct()
-                            .sorted()
-                            .toList(),
-                    details);
+            List<String> all = Stream.concat(avoids.stream(), machines.stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            return with(all, details);
         }
 
         /** Returns a copy with this volume. */
         public CreateMember on(MemberVolume volume) {
-            return new CreateMember(
-                    name,
-                    shard,
-                    ordinal,
-                    replaces,
-                    spec,
-                    template,
-                    aclFile,
-                    avoids,
-                    details.withVolume(Optional.of(volume)));
+            return with(avoids, details.withVolume(Optional.of(volume)));
         }
 
         /** Returns a copy whose server goes on when a command on its old volume fails. */
         public CreateMember withPartialLoad() {
-            return new CreateMember(
-                    name, shard, ordinal, replaces, spec, template, aclFile, avoids, details.withPartialLoad());
+            return with(avoids, details.withPartialLoad());
+        }
+
+        private CreateMember with(List<String> newAvoids, MemberDetails newDetails) {
+            return new CreateMember(name, shard, ordinal, replaces, spec, template, aclFile, newAvoids, newDetails);
         }
 
         /** Returns the arguments of the new server that follow from the spec and its volume. */

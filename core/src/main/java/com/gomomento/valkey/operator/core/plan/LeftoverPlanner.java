@@ -137,15 +137,13 @@ public final class LeftoverPlanner {
                             + " of an earlier cluster of this name still runs, and differs in spec.mode, spec.tls or spec.storage; create the cluster as it was, or delete the earlier pods to give up their data");
         }
         // The data may be a part of an unfinished import, or other data than the user asks for now.
-        boolean doubtful = cluster.details().bootstrap().isPresent()
-                && predecessor
-                        .filter(note -> !note.isContinuedBy(cluster))
-                        .filter(note -> hasServers()
-                                || (!note.served() && volumes().findAny().isPresent()))
-                        .isPresent();
-        return Optional.of(
-                        "an earlier cluster of this name has left pods or volumes that lack the data of spec.bootstrap; delete them to get that data, or remove the field to keep theirs")
-                .filter(_ -> doubtful);
+        return predecessor
+                .filter(note -> cluster.details().bootstrap().isPresent() && !note.isContinuedBy(cluster))
+                .filter(note ->
+                        hasServers() || (!note.served() && volumes().findAny().isPresent()))
+                .map(_ ->
+                        "an earlier cluster of this name has left pods or volumes that lack the data of spec.bootstrap;"
+                                + " delete them to get that data, or remove the field to keep theirs");
     }
 
     private Optional<Step> writes() {

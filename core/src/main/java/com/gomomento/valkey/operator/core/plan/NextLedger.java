@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
+import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.Deaths;
 import com.gomomento.valkey.operator.core.plan.situation.ResizeTries;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -95,7 +96,7 @@ final class NextLedger {
                 || (known && draft.resharding().wasBegunByOthers())) {
             // The sizes say that this is even. Without them, the numbers of slots would look uneven. What
             // another operator moves after this is even enough, too: otherwise both would go on for ever.
-            return before.filter(ignored -> known).map(moving -> new Ledger.Moving(shards, 0, moving.sizes()));
+            return before.filter(_ -> known).map(moving -> new Ledger.Moving(shards, 0, moving.sizes()));
         }
         int remaining = draft.resharding().slotsLeft().getAsInt();
         return before.filter(moving -> moving.slots() >= remaining)
@@ -121,16 +122,14 @@ final class NextLedger {
      * same change. If the server that refused is gone, the others are asked anew: its Kubernetes node's limits may have been the reason.
      */
     private static SortedMap<NodeName, Ledger.DirectivesAnswer> directives(Situation situation) {
+        RunningDirectives running = situation.inputs().directives();
+        SortedMap<NodeName, Member> members = situation.members();
         SortedMap<NodeName, Ledger.DirectivesAnswer> answers =
                 new TreeMap<>(situation.ledger().directives());
-        answers.values()
-                .removeIf(answer -> !situation
-                        .inputs()
-                        .directives()
-                        .matters(answer, situation.members().values()));
+        answers.values().removeIf(answer -> !running.matters(answer, members.values()));
         answers.entrySet()
                 .removeIf(answer -> answer.getValue().verdict() == Ledger.DirectivesAnswer.Verdict.REFUSED
-                        && !situation.members().containsKey(answer.getKey()));
+                        && !members.containsKey(answer.getKey()));
         return answers;
     }
 
@@ -138,10 +137,9 @@ final class NextLedger {
         SortedMap<NodeName, NodeReport.MemoryUse> memory =
                 new TreeMap<>(situation.ledger().memory());
         memory.keySet().retainAll(situation.members().keySet());
-        situation
-                .live()
-                .forEach(member ->
-                        memory.put(member.name(), member.answer().orElseThrow().memory()));
+        for (Member member : situation.live()) {
+            memory.put(member.name(), member.answer().orElseThrow().memory());
+        }
         return memory;
     }
 

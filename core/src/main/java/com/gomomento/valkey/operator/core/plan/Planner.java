@@ -219,7 +219,10 @@ public final class Planner {
         Ledger ledger = remembered.of(declaration.uid(), now);
         Draft draft = new Draft(declaration.key(), ledger, now, HALTED_POLL);
         Heartbeat heartbeat = Heartbeat.of(published, draft, ledger, now);
-        ClusterStatus status = StatusWithoutSpec.halted(declaration, published, unreadable);
+        return reportOnly(StatusWithoutSpec.halted(declaration, published, unreadable), heartbeat, draft, ledger);
+    }
+
+    private static Plan reportOnly(ClusterStatus status, Heartbeat heartbeat, Draft draft, Ledger ledger) {
         heartbeat.explain(status, draft, ledger);
         Ledger next = ledger.withSaid(draft.said(), heartbeat.next());
         return new Plan(List.of(), status, draft.requeueAfter(), draft.reasons(), draft.events(), next);
@@ -250,9 +253,7 @@ public final class Planner {
                     published,
                     observation.kubernetes().pods(),
                     inForce.fault().orElseThrow());
-            heartbeat.explain(status, draft, ledger);
-            Ledger next = ledger.withSaid(draft.said(), heartbeat.next());
-            Plan plan = new Plan(List.of(), status, draft.requeueAfter(), draft.reasons(), draft.events(), next);
+            Plan plan = reportOnly(status, heartbeat, draft, ledger);
             return new Explanation(plan, draft.parts());
         }
         Basis basis = inForce.source() == SpecInForce.Source.PODS ? Basis.PODS : Basis.DECLARED;
@@ -326,11 +327,8 @@ public final class Planner {
     private static void apply(List<Rule> rules, SpecInForce inForce, Situation situation, Draft draft) {
         boolean valid = inForce.source() == SpecInForce.Source.WRITTEN;
         boolean declared = inForce.source() != SpecInForce.Source.PODS;
-        draft.fill()
-                .publish(situation
-                        .cluster()
-                        .published()
-                        .flatMap(status -> status.details().fill()));
+        Optional<ClusterStatus> published = situation.cluster().published();
+        draft.fill().publish(published.flatMap(status -> status.details().fill()));
         boolean collected = situation.cluster().kubernetes().isCollected(inForce.declaration());
         for (Rule rule : rules) {
             // Slots that have begun to leave a shard go on moving, because no rule repairs the shard that they leave.
@@ -362,13 +360,9 @@ public final class Planner {
     }
 
     private static void tellTransition(Situation situation, ClusterStatus status, Draft draft) {
-        if (status.state() == ClusterState.ACTIVE
-                && (!situation.hasBeenActive()
-                        || situation
-                                .cluster()
-                                .published()
-                                .filter(told -> told.state() == ClusterState.CREATING)
-                                .isPresent())) {
+        Optional<ClusterState> before = situation.cluster().published().map(ClusterStatus::state);
+        boolean wasCreating = !situation.hasBeenActive() || before.equals(Optional.of(ClusterState.CREATING));
+        if (wasCreating && status.state() == ClusterState.ACTIVE) {
             draft.tell(
                     Journal.Level.INFO,
                     "operator.controller.bootstrap",

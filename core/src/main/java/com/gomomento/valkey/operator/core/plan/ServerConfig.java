@@ -104,16 +104,11 @@ public final class ServerConfig {
 
     /** Servers redirect clients to names, because certificates cover no addresses of pods. */
     private static final Map<String, String> TLS_ONLY = Map.of(
-            "port",
-            "0",
-            "tls-port",
-            Integer.toString(CLIENT_PORT),
-            "tls-cluster",
-            "yes",
-            "tls-replication",
-            "yes",
-            "cluster-preferred-endpoint-type",
-            "hostname");
+            "port", "0",
+            "tls-port", Integer.toString(CLIENT_PORT),
+            "tls-cluster", "yes",
+            "tls-replication", "yes",
+            "cluster-preferred-endpoint-type", "hostname");
 
     /**
      * A standalone server starts as a replica of a port at which nothing listens. As a primary, it would empty a replica that still looks
@@ -227,8 +222,8 @@ public final class ServerConfig {
     public static Optional<String> replicaBuffer(SortedMap<String, String> users, long leftBytes) {
         // The directive has a limit for each kind of client. A user who sets only that of subscribers has said nothing
         // about replicas.
-        boolean limited = users.containsKey(BUFFER_LIMIT)
-                && users.getOrDefault(BUFFER_LIMIT, "").toLowerCase(Locale.ROOT).matches(".*(replica|slave).*");
+        boolean limited =
+                users.getOrDefault(BUFFER_LIMIT, "").toLowerCase(Locale.ROOT).matches(".*(replica|slave).*");
         return limited || leftBytes < 2 ? Optional.empty() : Optional.of("replica " + leftBytes / 2 + " 0 0");
     }
 

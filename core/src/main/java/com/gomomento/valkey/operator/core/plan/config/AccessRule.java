@@ -51,22 +51,16 @@ public final class AccessRule implements Rule.Repair {
                 .forEach(draft::wakeWithin);
         // The kubelet may hear of the touch before it hears of the files, so it is repeated.
         long period = (situation.isStuck() ? TOUCH_AGAIN_IF_STUCK : TOUCH_AGAIN).toSeconds();
-        mark(
-                access.awaitingFiles(),
-                Markers.TOUCHED,
-                Long.toString(situation.now().getEpochSecond() / period * period),
-                situation,
-                draft);
-        access.users()
-                .ifPresentOrElse(
-                        users -> users.file()
-                                .ifPresent(file -> mark(
-                                        users.proven(),
-                                        Markers.ACCESS,
-                                        file.fingerprint().hex(),
-                                        situation,
-                                        draft)),
-                        () -> tellOfEarlierUsers(situation, draft));
+        String touched = Long.toString(situation.now().getEpochSecond() / period * period);
+        mark(access.awaitingFiles(), Markers.TOUCHED, touched, situation, draft);
+        if (access.users().isEmpty()) {
+            tellOfEarlierUsers(situation, draft);
+            return;
+        }
+        AccessReport.Users users = access.users().get();
+        users.file()
+                .ifPresent(file ->
+                        mark(users.proven(), Markers.ACCESS, file.fingerprint().hex(), situation, draft));
     }
 
     private static void mark(

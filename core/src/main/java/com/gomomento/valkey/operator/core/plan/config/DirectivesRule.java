@@ -105,12 +105,9 @@ public final class DirectivesRule implements Rule.Change {
         }
         // The pod may have less memory than the spec, and the kernel would kill a server that uses more.
         long most = member.answer().map(answer -> answer.memory().maxBytes()).orElse(0L);
-        boolean fits = situation
-                        .inputs()
-                        .directives()
-                        .change(member)
-                        .filter(change -> change.containsKey("maxmemory"))
-                        .isEmpty()
+        Optional<SortedMap<String, String>> change =
+                situation.inputs().directives().change(member);
+        boolean fits = change.filter(values -> values.containsKey("maxmemory")).isEmpty()
                 || ServerConfig.maxmemory(situation.spec().resolved()) <= most;
         ServerVersion wished = situation.spec().server().version();
         return fits
@@ -200,14 +197,8 @@ public final class DirectivesRule implements Rule.Change {
         if (taken.isPresent()) {
             SortedMap<String, String> told = new TreeMap<>(config.told(member));
             told.putAll(taken.get().told());
-            mark(
-                    member,
-                    Map.of(
-                            Markers.DIRECTIVES,
-                            config.wishText(),
-                            Markers.DIRECTIVES_TOLD,
-                            Directives.of(told).text()),
-                    draft);
+            String toldText = Directives.of(told).text();
+            mark(member, Map.of(Markers.DIRECTIVES, config.wishText(), Markers.DIRECTIVES_TOLD, toldText), draft);
         } else if (written.doubtful().containsAll(change.keySet())) {
             draft.act(new ValkeyAction.SetDirectives(member.name(), member.liveId(), change));
         } else {

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
+import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
@@ -78,7 +79,7 @@ public final class UnprovenSpec {
     public static Situation settle(
             Situation wished, Optional<Ledger.Doubt> doubt, Function<ClusterSpec, Situation> with) {
         return doubt.filter(known -> !known.vain() && seatIsOpen(wished))
-                .flatMap(ignored -> running(wished)
+                .flatMap(_ -> running(wished)
                         .or(() -> previous(wished)
                                 .filter(last -> mayReadVolumes(last, wished))
                                 .map(last -> with(last, wished.spec().resolved()))))
@@ -140,15 +141,11 @@ public final class UnprovenSpec {
 
     /** True if some member runs with everything that new members are made from. */
     private static boolean proven(Situation situation) {
-        Directives forNew = Directives.of(situation.inputs().directives().forNew());
+        RunningDirectives running = situation.inputs().directives();
+        Directives forNew = Directives.of(running.forNew());
         return situation.live().stream()
                 .anyMatch(member -> situation.inputs().hasCurrentTemplate(member)
-                        && situation
-                                .inputs()
-                                .directives()
-                                .written(member)
-                                .filter(forNew::equals)
-                                .isPresent());
+                        && running.written(member).filter(forNew::equals).isPresent());
     }
 
     private static Optional<String> failure(Situation situation, Predicate<Member> counts) {
@@ -173,7 +170,7 @@ public final class UnprovenSpec {
             case PodView.Waiting(String reason, String message) ->
                 Optional.of(reason + (message.isBlank() ? "" : ": " + message));
             // A Kubernetes node that is gone says nothing about the new spec.
-            case PodView.Unclaimed ignored -> Optional.empty();
+            case PodView.Unclaimed _ -> Optional.empty();
         });
     }
 
@@ -205,9 +202,7 @@ public final class UnprovenSpec {
 
     /** True if a view gives slots to a member of the shard. Lost members count, because a replica is about to get a dead primary's slots. */
     private static boolean holdsData(Shard shard, Situation situation) {
-        return shard.members().stream()
-                .flatMap(member -> member.nodeId().stream())
-                .anyMatch(id -> !situation.believedSlots(id).isEmpty());
+        return shard.members().stream().anyMatch(situation.cluster()::isBelievedOwner);
     }
 
     private static boolean successor(Seat seat) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.member;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.volume.Position;
@@ -63,6 +64,11 @@ public final class Volumes {
     /** Returns the volumes that a deleted cluster of the same name has left, by name. */
     public List<Volume> left() {
         return left;
+    }
+
+    /** True if the shard has PersistentVolumeClaims. The pods can't tell that, because they may be gone. */
+    public boolean existFor(ShardId shard) {
+        return own.stream().anyMatch(volume -> volume.shard().equals(shard));
     }
 
     /** Returns the volume that a member uses or has used. */

@@ -33,10 +33,8 @@ public final class TemplateNote {
                 new TreeSet<>(placement.zones()).toString(),
                 placement.nodeSelector().toString(),
                 placement.tolerations().stream()
-                        .filter(toleration -> !toleration
-                                .key()
-                                .filter(ALWAYS_TOLERATED::contains)
-                                .isPresent())
+                        .filter(toleration ->
+                                !ALWAYS_TOLERATED.contains(toleration.key().orElse("")))
                         .map(TemplateNote::inFull)
                         .collect(Collectors.toCollection(TreeSet::new))
                         .toString()));

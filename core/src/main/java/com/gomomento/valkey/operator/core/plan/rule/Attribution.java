@@ -4,7 +4,9 @@ import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Explanation;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Records which rule added which actions, reasons and waits while a plan is made. */
 final class Attribution {
@@ -12,8 +14,8 @@ final class Attribution {
     private final List<Explanation.Part> parts = new ArrayList<>();
     private String speaker;
     private final List<Action> actions = new ArrayList<>();
-    private final List<Reason> reasons = new ArrayList<>();
-    private final List<String> waits = new ArrayList<>();
+    private final Set<Reason> reasons = new LinkedHashSet<>();
+    private final Set<String> waits = new LinkedHashSet<>();
 
     Attribution(String first) {
         speaker = first;
@@ -30,15 +32,11 @@ final class Attribution {
     }
 
     void tells(Reason reason) {
-        if (!reasons.contains(reason)) {
-            reasons.add(reason);
-        }
+        reasons.add(reason);
     }
 
     void waitsUntil(String condition) {
-        if (!waits.contains(condition)) {
-            waits.add(condition);
-        }
+        waits.add(condition);
     }
 
     /** Returns what each rule has added, without the rules that added nothing. */
@@ -49,7 +47,7 @@ final class Attribution {
 
     private void close() {
         if (!actions.isEmpty() || !reasons.isEmpty() || !waits.isEmpty()) {
-            parts.add(new Explanation.Part(speaker, actions, reasons, waits));
+            parts.add(new Explanation.Part(speaker, actions, List.copyOf(reasons), List.copyOf(waits)));
             actions.clear();
             reasons.clear();
             waits.clear();

@@ -51,16 +51,16 @@ public final class EpochLead {
         if (!isMajorityMissing(situation)) {
             return false;
         }
-        Optional<EpochFloor> floor = situation
-                .ledger()
-                .details()
-                .epochFloor()
+        Optional<EpochFloor> floor = remembered(situation)
                 .or(() -> newFloor(situation))
                 .filter(known -> known.since().plus(PATIENCE).isAfter(situation.now()));
         if (floor.isEmpty()) {
             return false;
         }
         List<Member> turn = turn(floor.get().epoch(), situation);
+        if (turn.isEmpty()) {
+            return false;
+        }
         for (Member member : turn) {
             Action bump =
                     new BumpEpoch(member.name(), member.liveId(), floor.get().epoch());
@@ -68,14 +68,16 @@ public final class EpochLead {
                 draft.act(bump);
             }
         }
-        if (!turn.isEmpty()) {
-            draft.because(
-                    Reason.Kind.UNSERVED,
-                    "most primaries are out of reach; raising the config epochs of the other pods first,"
-                            + " so that the lost pods can't erase newer writes if they come back");
-            draft.wakeWithin(POLL);
-        }
-        return !turn.isEmpty();
+        draft.because(
+                Reason.Kind.UNSERVED,
+                "most primaries are out of reach; raising the config epochs of the other pods first,"
+                        + " so that the lost pods can't erase newer writes if they come back");
+        draft.wakeWithin(POLL);
+        return true;
+    }
+
+    private static Optional<EpochFloor> remembered(Situation situation) {
+        return situation.ledger().details().epochFloor();
     }
 
     /** Returns an epoch that the other partition can't have reached; empty if no server there can get a new epoch. */
@@ -109,9 +111,7 @@ public final class EpochLead {
      * the newer one of a replica that was elected in the other partition.
      */
     private static boolean mayEndOnItsVolume(Member owner, Situation situation) {
-        return owner.outlivesPod()
-                && situation.cluster().volumes().own().stream()
-                        .anyMatch(volume -> volume.shard().equals(owner.shard()));
+        return owner.outlivesPod() && situation.cluster().volumes().existFor(owner.shard());
     }
 
     /** Returns the members that raise their epochs now; none if all is done that can be done. */
@@ -170,12 +170,9 @@ public final class EpochLead {
 
     /** The target of a migration takes a new epoch when it ends, without any vote. */
     private static boolean isResharding(Situation situation) {
+        Optional<Ledger.Moving> remembered = situation.ledger().moving();
         return situation.slotsMove()
-                || situation
-                        .ledger()
-                        .moving()
-                        .filter(moving -> moving.slots() > 0)
-                        .isPresent();
+                || remembered.filter(moving -> moving.slots() > 0).isPresent();
     }
 
     /** Returns what to remember after a plan with these actions. The floor must stay as it is while the epochs rise towards it. */
@@ -183,10 +180,7 @@ public final class EpochLead {
         if (!isMajorityMissing(situation)) {
             return Optional.empty();
         }
-        return situation
-                .ledger()
-                .details()
-                .epochFloor()
+        return remembered(situation)
                 .or(() -> actions.stream()
                         .filter(BumpEpoch.class::isInstance)
                         .map(action -> new EpochFloor(((BumpEpoch) action).floor(), situation.now()))

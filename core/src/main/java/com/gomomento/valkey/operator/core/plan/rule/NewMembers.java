@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.rule;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -60,23 +61,22 @@ public final class NewMembers {
     /** Returns the member of this name, with a new volume if the spec asks for volumes. */
     public static KubernetesAction.CreateMember create(
             Situation situation, Shard shard, int ordinal, Optional<NodeName> replaces, NodeName name) {
+        PodInputs inputs = situation.inputs();
         KubernetesAction.CreateMember member = new KubernetesAction.CreateMember(
                 name,
                 shard.id(),
                 ordinal,
                 replaces,
-                situation
-                        .inputs()
-                        .templates()
+                inputs.templates()
                         .specOf(shard.id())
-                        .withDirectives(situation.inputs().directives().forNew()),
-                situation.inputs().templates().of(shard.id()),
-                situation.inputs().accessFile().orElseThrow().fingerprint(),
+                        .withDirectives(inputs.directives().forNew()),
+                inputs.templates().of(shard.id()),
+                inputs.accessFile().orElseThrow().fingerprint(),
                 // The successor of a lost member takes any Kubernetes node. It can move on later.
                 replaces.map(old -> situation.members().get(old))
                         .filter(old -> old.live() && !old.outlivesPod())
                         .flatMap(Member::pod)
-                        .map(situation.inputs()::traps)
+                        .map(inputs::traps)
                         .orElse(List.of()));
         return situation
                 .spec()
@@ -95,11 +95,9 @@ public final class NewMembers {
         Optional<Instant> notBefore = situation
                 .deaths()
                 .crashing(shard.id())
-                .map(crashes -> crashes.lastAt().plus(Backoff.after(crashes.count(), Duration.ofSeconds(1), longest)));
-        boolean waits = notBefore.filter(situation.now()::isBefore).isPresent();
-        if (waits) {
-            draft.wakeBy(notBefore.orElseThrow());
-        }
-        return waits;
+                .map(crashes -> crashes.lastAt().plus(Backoff.after(crashes.count(), Duration.ofSeconds(1), longest)))
+                .filter(situation.now()::isBefore);
+        notBefore.ifPresent(draft::wakeBy);
+        return notBefore.isPresent();
     }
 }

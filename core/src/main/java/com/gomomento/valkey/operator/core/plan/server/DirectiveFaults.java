@@ -26,6 +26,7 @@ public record DirectiveFaults(List<String> refused, List<String> running) {
     public static DirectiveFaults of(ClusterSpec spec, Observation observation) {
         List<String> refused = new ArrayList<>();
         List<String> running = new ArrayList<>();
+        String image = spec.server().image();
         spec.server().directives().forEach((name, inFile) -> {
             if (ModuleLine.listedAs(name).isPresent()) {
                 return;
@@ -37,9 +38,7 @@ public record DirectiveFaults(List<String> refused, List<String> running) {
                         // A value that the table rejects is accepted only if a Ready pod of this image has it.
                         boolean runs = observation.kubernetes().pods().values().stream()
                                 .filter(pod -> ofSyntax.isEmpty()
-                                        || (pod.ready()
-                                                && pod.image()
-                                                        .equals(spec.server().image())))
+                                        || (pod.ready() && pod.image().equals(image)))
                                 .anyMatch(pod -> has(pod, name, inFile, ofSyntax.isEmpty()));
                         String sentence = "directive " + name + " is '" + value + "', " + fault;
                         if (!runs) {

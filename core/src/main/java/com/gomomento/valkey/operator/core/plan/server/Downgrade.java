@@ -74,31 +74,27 @@ public final class Downgrade {
             ClusterSpec spec, ObservedCluster cluster, ClusterDeclaration declaration) {
         Collection<Member> members = cluster.members().values();
         SortedMap<ShardId, ServerSpec> kept = new TreeMap<>();
-        String target = spec.server().version().toString();
+        ServerSpec wanted = spec.server();
+        String target = wanted.version().toString();
         for (Member member : members) {
             // Nearly all servers run exactly the spec's version and need no closer look.
             boolean asWished = member.answer()
                     .filter(said -> said.version().equals(target))
                     .isPresent();
             Optional<ServerVersion> runs = asWished || !member.ownsSlots() ? Optional.empty() : member.version();
-            if (runs.isPresent() && !Guards.canRead(spec.server().version(), runs.get())) {
+            if (runs.isPresent() && !Guards.canRead(wanted.version(), runs.get())) {
                 String image = members.stream()
                         .filter(other -> other.version().equals(runs))
                         .flatMap(other -> other.pod().map(PodView::image).stream())
                         .filter(name -> !name.isEmpty())
                         .findFirst()
-                        .orElse(spec.server().image());
+                        .orElse(wanted.image());
                 ClusterSpec valid = SpecInForce.stored(cluster.published())
                         .map(stored -> stored.resolve(declaration))
                         .orElse(spec);
-                kept.put(
-                        member.shard(),
-                        new ServerSpec(
-                                        image,
-                                        runs.get(),
-                                        valid.server().resources(),
-                                        spec.server().directives())
-                                .withExporter(spec.server().exporter()));
+                ServerSpec server =
+                        new ServerSpec(image, runs.get(), valid.server().resources(), wanted.directives());
+                kept.put(member.shard(), server.withExporter(wanted.exporter()));
             }
         }
         return kept;

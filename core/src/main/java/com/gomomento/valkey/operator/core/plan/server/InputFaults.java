@@ -16,6 +16,9 @@ public final class InputFaults {
     /** More would not fit into a condition if each had a value of the greatest length. */
     private static final int MOST_FAULTS = 20;
 
+    private static final String NO_TLS =
+            "spec.tls is set, but this program does not support TLS and will not run the cluster without it";
+
     private InputFaults() {}
 
     /**
@@ -32,13 +35,10 @@ public final class InputFaults {
                 .access()
                 .tls()
                 .map(AccessReport.Certificates::fault)
-                .orElseGet(
-                        () -> declaration
-                                .tlsSecret()
-                                .filter(_ -> !declaration.deleting())
-                                .map(
-                                        _ ->
-                                                "spec.tls is set, but this program does not support TLS and will not run the cluster without it"));
+                .orElseGet(() -> declaration
+                        .tlsSecret()
+                        .filter(_ -> !declaration.deleting())
+                        .map(_ -> NO_TLS));
         return joined(Stream.concat(ofSpec(declaration, resolution, observation, before).stream(), ofTls.stream()));
     }
 

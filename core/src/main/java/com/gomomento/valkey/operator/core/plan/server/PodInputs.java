@@ -123,19 +123,15 @@ public record PodInputs(
      * its exporter can't log in any more, or the user has asked for a restart.
      */
     public boolean mustLeave(Member member) {
+        if (member.pod().isEmpty()) {
+            return false;
+        }
+        PodView pod = member.pod().get();
         return notice(member).isPresent()
-                || member.pod().filter(volumes::needsSuccessor).isPresent()
-                || member.pod()
-                        .flatMap(pod -> accessFile.filter(file -> StaleExporter.isIn(pod, file)))
-                        .isPresent()
-                || member.pod()
-                        .filter(pod -> !serviceAccount
-                                .orElse("")
-                                .equals(pod.annotations().getOrDefault(Conventions.SERVICE_ACCOUNT, "")))
-                        .isPresent()
-                || member.pod()
-                        .flatMap(pod -> restartAt.filter(pod.createdAt()::isBefore))
-                        .isPresent();
+                || volumes.needsSuccessor(pod)
+                || accessFile.filter(file -> StaleExporter.isIn(pod, file)).isPresent()
+                || !serviceAccount.orElse("").equals(pod.annotations().getOrDefault(Conventions.SERVICE_ACCOUNT, ""))
+                || restartAt.filter(pod.createdAt()::isBefore).isPresent();
     }
 
     /** Returns the taint because of which a member has to leave its Kubernetes node. */

@@ -199,7 +199,7 @@ public final class RunningDirectives {
     }
 
     private static Optional<String> note(Member member, String annotation) {
-        return member.pod().flatMap(pod -> Optional.ofNullable(pod.annotations().get(annotation)));
+        return member.pod().map(pod -> pod.annotations().get(annotation));
     }
 
     /** Returns the directives for new members. */

@@ -88,11 +88,8 @@ public final class SpecFromPods {
     /** Returns the endpoint. It requires no client certificates if the servers' own are for servers only: replicas and operator would be shut out. */
     private static Endpoint endpoint(ClusterDeclaration declaration, Observation observation) {
         Endpoint declared = declaration.endpoint(Optional.empty());
-        return observation
-                        .access()
-                        .tls()
-                        .filter(AccessReport.Certificates::serverOnly)
-                        .isPresent()
+        Optional<AccessReport.Certificates> certificates = observation.access().tls();
+        return certificates.filter(AccessReport.Certificates::serverOnly).isPresent()
                 ? new Endpoint(declared.dnsDomain(), Optional.of(Tls.DEFAULT), Optional.empty(), declared.reach())
                 : declared;
     }

@@ -40,8 +40,9 @@ public final class BootstrapFailure {
 
     /** True if this ended pod must be kept as evidence. */
     public static boolean keep(Situation situation, PodView pod) {
-        List<PodView> evidence = evidence(situation.cluster(), situation.inputs());
-        return evidence.indexOf(pod) >= 0 && evidence.indexOf(pod) < EVIDENCE;
+        return evidence(situation.cluster(), situation.inputs()).stream()
+                .limit(EVIDENCE)
+                .anyMatch(pod::equals);
     }
 
     private static List<PodView> evidence(ObservedCluster cluster, PodInputs inputs) {

@@ -79,18 +79,13 @@ public final class Deaths {
         Optional<String> uid = member.record().status().podUid();
         Optional<PodView> there =
                 member.pod().filter(pod -> uid.isEmpty() || uid.get().equals(pod.uid()));
-        return member.lost()
-                && there.map(PodView::finished)
-                        .orElseGet(() -> uid.isPresent()
-                                && Optional.ofNullable(
-                                                cluster.ledger().endings().get(member.name()))
-                                        .map(Ledger.End::podUid)
-                                        .equals(uid));
+        Ledger.End remembered = cluster.ledger().endings().get(member.name());
+        boolean endedEarlier = remembered != null && uid.equals(Optional.of(remembered.podUid()));
+        return member.lost() && there.map(PodView::finished).orElse(endedEarlier);
     }
 
     /** True if a member's pod ended too soon to be of use: within 60 s of its creation, or before the member had joined. */
     public boolean diedSoon(Member member) {
-
         // A standalone primary is told to shut down when it hands over.
         return member.pod()
                 .filter(pod -> pod.finished()

@@ -22,12 +22,14 @@ public final class FreeDiskSpace {
 
     /** Returns what a live member waits for before it syncs each write and gets this many more bytes, as a clause. */
     public static Optional<String> obstacle(Member member, long moreBytes, Situation situation) {
-        return unless(!isFailing(member, situation) && !isFilling(member, moreBytes, situation), member, situation);
+        boolean lacksRoom = isFailing(member, situation) || isFilling(member, moreBytes, situation);
+        return lacksRoom ? awaitedRoom(member, situation) : Optional.empty();
     }
 
     /** Returns what a live replica waits for before it becomes the primary as planned, as a clause. It must not be worse off than the primary. */
     public static Optional<String> obstacleToLead(Member heir, Member owner, Situation situation) {
-        return unless(!isNearlyFull(heir, situation) || isNearlyFull(owner, situation), heir, situation);
+        boolean worseOff = isNearlyFull(heir, situation) && !isNearlyFull(owner, situation);
+        return worseOff ? awaitedRoom(heir, situation) : Optional.empty();
     }
 
     /** Returns what a new pod of a shard waits for, as a clause, if {@code spec.storage.size} was lowered below the size of the data. */
@@ -59,7 +61,7 @@ public final class FreeDiskSpace {
                         .isPresent())
                 .filter(member -> wanted <= capacity(member, situation))
                 .findFirst()
-                .flatMap(member -> unless(false, member, situation));
+                .flatMap(member -> awaitedRoom(member, situation));
     }
 
     /** True if a member's last write or rewrite has failed, and its volume has not been expanded for that. */
@@ -85,10 +87,7 @@ public final class FreeDiskSpace {
     }
 
     private static boolean wasExpanded(Member member, Situation situation) {
-        return situation
-                .cluster()
-                .volumes()
-                .of(member)
+        return volume(member, situation)
                 .filter(volume -> volume.capacityBytes() >= volume.requestedBytes())
                 .flatMap(volume -> VolumeNotes.number(volume, VolumeNotes.RESIZED_AT))
                 .filter(at -> at + NEXT_REWRITE.toSeconds() > situation.now().getEpochSecond())
@@ -101,21 +100,16 @@ public final class FreeDiskSpace {
 
     /** Returns the capacity of a member's volume in bytes; 0 if it is unknown. */
     private static long capacity(Member member, Situation situation) {
-        return situation
-                .cluster()
-                .volumes()
-                .of(member)
-                .map(Volume::capacityBytes)
-                .orElse(0L);
+        return volume(member, situation).map(Volume::capacityBytes).orElse(0L);
     }
 
-    private static Optional<String> unless(boolean hasRoom, Member member, Situation situation) {
-        return situation
-                .cluster()
-                .volumes()
-                .of(member)
-                .filter(_ -> !hasRoom)
+    private static Optional<String> awaitedRoom(Member member, Situation situation) {
+        return volume(member, situation)
                 .map(volume ->
                         "volume " + volume.name() + " of pod " + member.name() + " has room; raise spec.storage.size");
+    }
+
+    private static Optional<Volume> volume(Member member, Situation situation) {
+        return situation.cluster().volumes().of(member);
     }
 }

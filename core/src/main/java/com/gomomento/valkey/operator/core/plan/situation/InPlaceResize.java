@@ -26,7 +26,7 @@ public final class InPlaceResize {
     /** Returns why a member that differs only in CPU and memory can't get them in place, in Kubernetes' words. */
     public static Optional<String> refusal(Member member, Situation situation) {
         return member.pod()
-                .filter(ignored -> differsInSizeOnly(member, situation))
+                .filter(_ -> differsInSizeOnly(member, situation))
                 .flatMap(pod -> refusal(pod, situation)
                         .or(() -> keepsMemory(member, pod, situation))
                         .or(() -> hasMore(pod, situation)));

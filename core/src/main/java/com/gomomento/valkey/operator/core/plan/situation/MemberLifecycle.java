@@ -37,11 +37,9 @@ public final class MemberLifecycle {
     }
 
     private static boolean joined(Member member, Situation situation) {
-        return situation
-                .shardOf(member)
-                .lead()
-                .filter(lead -> situation.complete()
-                        || situation.shardOf(member).owner().isPresent())
+        Shard shard = situation.shardOf(member);
+        return shard.lead()
+                .filter(_ -> situation.complete() || shard.owner().isPresent())
                 .filter(lead -> ViewAgreement.acceptedByAll(member, lead, situation))
                 .isPresent();
     }

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tells whether the data of primaries fits into servers that the spec makes smaller. A replica copies more than its own {@code
@@ -22,22 +23,27 @@ public final class MemoryFit {
      * key.
      */
     public static Optional<String> lack(Situation situation) {
+        ClusterSpec spec = situation.spec().resolved();
+        return outgrowing(situation)
+                .filter(member -> !willEvict(member, spec))
+                .findFirst()
+                .map(member -> sentence(member, ServerConfig.maxmemory(spec)));
+    }
 
+    private static String sentence(Member primary, long room) {
+        long used = primary.answer().orElseThrow().memory().usedBytes();
+        return primary.name() + " holds " + mebibytes(used) + ", and new pods would have room for " + mebibytes(room)
+                + "; no pod is replaced until the data fits: raise resources.memory or maxmemory, or add shards";
+    }
+
+    /** Returns the primaries that have more data than a server of the spec may hold. */
+    private static Stream<Member> outgrowing(Situation situation) {
         long room = ServerConfig.maxmemory(situation.spec().resolved());
-        for (Member member : situation.members().values()) {
-            if (member.ownsSlots() && situation.shardOf(member).wanted()) {
-                MemoryUse memory = member.answer().orElseThrow().memory();
-                if (outgrows(memory, room)
-                        && !willEvict(member, situation.spec().resolved())
-                        && !getsMore(member, situation)) {
-                    return Optional.of(
-                            member.name() + " holds " + mebibytes(memory.usedBytes())
-                                    + ", and new pods would have room for " + mebibytes(room)
-                                    + "; no pod is replaced until the data fits: raise resources.memory or maxmemory, or add shards");
-                }
-            }
-        }
-        return Optional.empty();
+        return situation.live().stream()
+                .filter(member -> member.ownsSlots()
+                        && situation.shardOf(member).wanted()
+                        && outgrows(member.answer().orElseThrow().memory(), room)
+                        && !getsMore(member, situation));
     }
 
     /**
@@ -93,12 +99,7 @@ public final class MemoryFit {
      * its primary has, and the kernel would end it.
      */
     public static Optional<String> evicting(Situation situation) {
-        long room = ServerConfig.maxmemory(situation.spec().resolved());
-        return situation.live().stream()
-                .filter(member ->
-                        member.ownsSlots() && situation.shardOf(member).wanted())
-                .filter(member ->
-                        outgrows(member.answer().orElseThrow().memory(), room) && !getsMore(member, situation))
+        return outgrowing(situation)
                 .findFirst()
                 .map(member -> member.name() + " has evicted enough keys to fit into the new pods");
     }

@@ -35,10 +35,9 @@ public final class MisplacedPrimaries {
 
     /** Returns the member of another shard that has the slots of this one, if this one has no owner of its own. */
     public static Optional<Member> of(Shard shard, Situation situation) {
+        int shards = situation.spec().shards();
         return situation.misplacedPrimaries().stream()
-                .filter(stray -> led(
-                                stray, situation.cluster(), situation.spec().shards())
-                        .stream()
+                .filter(stray -> led(stray, situation.cluster(), shards).stream()
                         .anyMatch(member -> member.shard().equals(shard.id())))
                 .findFirst();
     }

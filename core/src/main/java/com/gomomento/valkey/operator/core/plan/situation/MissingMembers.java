@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -56,13 +55,7 @@ public final class MissingMembers {
                         .isAfter(cluster.now());
         return (member.unheard() && !neverIntroduced(member))
                 || mayRunOn
-                || (member.lost() && reachedByPeers(member) && hasVolumes(member.shard()));
-    }
-
-    /** True if the shard has PersistentVolumeClaims. The pods can't tell that, because they may be gone. */
-    private boolean hasVolumes(ShardId shard) {
-        return cluster.volumes().own().stream()
-                .anyMatch(volume -> volume.shard().equals(shard));
+                || (member.lost() && reachedByPeers(member) && cluster.volumes().existFor(member.shard()));
     }
 
     /**
@@ -82,7 +75,7 @@ public final class MissingMembers {
     }
 
     /** True if a member's pod is gone and its server was asked all the same. */
-    boolean wasAskedWithoutPod(Member member) {
+    private boolean wasAskedWithoutPod(Member member) {
         return member.pod().isPresent() && !cluster.kubernetes().pods().containsKey(member.name());
     }
 

@@ -94,7 +94,7 @@ public final class Removal {
         if (!member.live() && !isUnknownAndUnneeded(member, situation)) {
             return Optional.of(member.name() + " answers");
         }
-        if (Succession.takesOver(member, situation) || mayBeElected(member, situation)) {
+        if (Succession.takesOver(member, situation) || Succession.followsMissingOwner(member, situation)) {
             return Optional.of("it is clear whether " + member.name() + " takes over");
         }
         if (!situation.hasQuorum()) {
@@ -117,17 +117,6 @@ public final class Removal {
                 && Stream.concat(situation.believedOwners().keySet().stream(), situation.followed().stream())
                         .allMatch(id -> situation.standingById().containsKey(id)
                                 || situation.lostById().containsKey(id));
-    }
-
-    /**
-     * True if a member follows a node that is gone and still believed to own slots. The member holds the data of these slots and
-     * may be elected at any moment. Another member may serve the shard already, but only some of its slots.
-     */
-    private static boolean mayBeElected(Member member, Situation situation) {
-        return member.follows()
-                .filter(id -> !situation.believedSlots(id).isEmpty())
-                .filter(id -> situation.standing(id).filter(Member::live).isEmpty())
-                .isPresent();
     }
 
     /**

@@ -79,15 +79,10 @@ public final class ShardMemory {
                 .mapToLong(PodLimits::maxmemory)
                 .min()
                 .orElse(Long.MAX_VALUE);
+        long largestNow =
+                shard.live().stream().mapToLong(ShardMemory::present).max().orElse(smallest);
         // A pod that is missing may come back as small as it was.
-        return isComplete(shard, situation)
-                ? smallest
-                : Math.min(
-                        smallest,
-                        shard.live().stream()
-                                .mapToLong(ShardMemory::present)
-                                .max()
-                                .orElse(smallest));
+        return isComplete(shard, situation) ? smallest : Math.min(smallest, largestNow);
     }
 
     /** Returns the {@code maxmemory} in bytes that a live member has; {@link Long#MAX_VALUE} for none. */

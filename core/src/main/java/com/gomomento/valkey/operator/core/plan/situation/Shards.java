@@ -46,10 +46,9 @@ final class Shards {
         for (int index = 0; index < inputs.spec().shards(); index++) {
             lists.put(new ShardId(index), new ArrayList<>());
         }
-        cluster.members()
-                .values()
-                .forEach(member -> lists.computeIfAbsent(member.shard(), id -> new ArrayList<>())
-                        .add(member));
+        for (Member member : cluster.members().values()) {
+            lists.computeIfAbsent(member.shard(), _ -> new ArrayList<>()).add(member);
+        }
         Shards shards = new Shards(cluster, inputs, misplaced);
         Map<ShardId, Shard> built = new LinkedHashMap<>();
         // A shard's lead depends only on earlier shards. So two operators choose the same leads, however far the

@@ -97,7 +97,7 @@ public final class Succession {
     public static Optional<ShardId> copiedFrom(Member member, Situation situation) {
         return member.follows()
                 .filter(id -> mayInherit(member, situation))
-                .flatMap(id -> situation.lost(id))
+                .flatMap(situation::lost)
                 .map(Member::shard)
                 .filter(shard -> !shard.equals(member.shard()));
     }
@@ -118,10 +118,17 @@ public final class Succession {
     }
 
     private static boolean mayInherit(Member member, Situation situation) {
-        return member.holdsCopy()
-                && member.follows()
-                        .filter(id -> !situation.believedSlots(id).isEmpty() && !isLive(id, situation))
-                        .isPresent();
+        return member.holdsCopy() && followsMissingOwner(member, situation);
+    }
+
+    /**
+     * True if a member follows a node that is gone and still believed to own slots. The member may hold the data of these slots, and
+     * be elected at any moment. Another member may serve the shard already, but only some of its slots.
+     */
+    static boolean followsMissingOwner(Member member, Situation situation) {
+        return member.follows()
+                .filter(id -> !situation.believedSlots(id).isEmpty() && !isLive(id, situation))
+                .isPresent();
     }
 
     /**

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * {@code users.acl} and {@code replication.conf}: which users may log in to a member, and as which user members log in to each
- * other.
+ * Renders {@code users.acl} and {@code replication.conf}. They say which users may log in to a member, and as which user members log in
+ * to each other.
  *
  * <p>Every server from 8.0 to 9.1 must be able to read both files, because the members of one cluster read the same files while
  * it is upgraded. A server refuses the whole file if it doesn't know a subcommand. So no subcommand is named that 8.0 lacks
@@ -31,9 +31,8 @@ import java.util.stream.Stream;
 public final class AccessFile {
 
     /**
-     * What the operator needs: to read and shape the topology, read the state, set directives, keep users, copy functions to
-     * other shards, and move keys of any database without atomic slot migration. It may ask how large a key is, but not what it
-     * holds.
+     * The operator may read and change the topology, read the state, set directives, manage users, copy functions to other shards, and
+     * move keys of any database without atomic slot migration. It may ask how large a key is, but not what the key holds.
      */
     private static final String OPERATOR_RIGHTS =
             "resetkeys resetchannels -@all +cluster +info +ping +client|setinfo +acl|load +acl|list +config|get"
@@ -42,18 +41,18 @@ public final class AccessFile {
 
     private static final String OPERATOR_KEY_RIGHTS = " (~* +migrate +memory|usage +type +hlen +scard +zcard)";
 
-    /** What the operator needs of standalone servers in addition: to change their roles, and to end a primary without a loss. */
+    /** On standalone servers, the operator also changes roles, and shuts a primary down without losing writes. */
     private static final String STANDALONE_RIGHTS = " +multi +exec +replicaof +client|pause +client|unpause +shutdown";
 
-    /** What the operator needs of sharded servers in addition: to keep another operator from moving slots at the same time. */
+    /** On sharded servers, the operator also uses a channel that keeps another operator from moving slots at the same time. */
     private static final String SHARDED_RIGHTS =
             " &" + InternalUsers.MOVE_CHANNEL + " +subscribe +unsubscribe +pubsub|numsub";
 
     private static final String IDENTITY_RIGHTS = "resetkeys resetchannels -@all +info";
 
     /**
-     * What one member needs on another: to follow it, and to write the keys of slots that move there. All of {@code cluster} has
-     * to be given for {@code cluster|syncslots}, so the topology commands are taken away again. A copy over two channels
+     * A member may replicate from another, and write the keys of slots that move there. All of {@code cluster} has
+     * to be given for {@code cluster|syncslots}, so the topology commands are taken away again. Dual-channel replication
      * begins with {@code SYNC}. {@code PFCOUNT} counts as a read, but changes its key and is passed on like a write.
      */
     private static final String REPLICATION_RIGHTS =
@@ -87,7 +86,7 @@ public final class AccessFile {
      *
      * @param clients a line for each client user. The default user is off unless it has one.
      * @param credentials with which the internal users log in
-     * @param rotation has further passwords of theirs
+     * @param rotation the previous and next passwords of the internal users, which are accepted too
      */
     public static AclFile render(List<String> clients, Credentials credentials, Optional<Rotation> rotation) {
         return render(clients, credentials, rotation, ClusterMode.CLUSTER);

@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /**
  * Decides what is written for backups, restores and imports after a plan has run. A pure function. It acts only on the status that was
- * published before the step, so a crash between any two writes leaves nothing that the next step can't read.
+ * published before the step, so the next step can go on after a crash between any two writes.
  */
 public final class BackupPlanner {
     private BackupPlanner() {}
@@ -53,7 +53,7 @@ public final class BackupPlanner {
                 .filter(due -> !due.isAfter(now) && nextBackup(plan.status()).equals(Optional.of(due)))
                 .ifPresent(due -> actions.add(new BackupAction.Create(
                         Backup.scheduledName(declaration.key().name(), declaration.uid(), due))));
-        // Most steps have nothing to do with a mover, and are spared a second look at the members.
+        // Most steps involve no mover, and need not analyze the members a second time.
         if (published.unfinishedFill().isPresent() || view.hasWork()) {
             Memories memories = ledger.details().memories();
             ObservedCluster cluster =

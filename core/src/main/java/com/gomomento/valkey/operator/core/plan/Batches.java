@@ -10,20 +10,20 @@ import java.util.stream.Collectors;
 final class Batches {
     /** The batches, in the order in which they run. */
     private enum Stage {
-        /** Clients may be waiting for it, and nothing else depends on it. */
+        /** Clients may be waiting for these writes, and no other action depends on them. */
         FOR_CLIENTS,
         /**
          * If the operator crashed between a new pod and the budget that counts it, Kubernetes could evict a last copy. And a pod mounts
-         * the exporter's file only if that is there.
+         * the exporter's password file only if the ACL Secret has it already.
          */
         FOR_NEW_PODS,
-        /** A volume says that its server may be promoted before that happens, and a reading is dropped before its volume changes. */
+        /** A promotion is noted on the volume before it happens, and what was read from a volume is dropped before the volume changes. */
         VOLUMES,
         WRITES,
         RESIZES,
         DELETIONS,
         VOLUME_DELETIONS,
-        /** A new label changes the version of an object, which the earlier writes name. */
+        /** A new label changes an object's resourceVersion, which the earlier writes have as a precondition. */
         OBJECTS,
         /** A claim is right only while no other server has the slots, so it must not wait behind slower commands. */
         CLAIMS,

@@ -10,14 +10,14 @@ public sealed interface ClientAction extends Action {
     ClientObject object();
 
     /**
-     * Create an object, or change it if nobody has since it was seen. So an operator with old news never leads clients back to an
+     * Create an object, or change it if it is unchanged since it was seen. So an operator with a stale cache never leads clients back to an
      * earlier primary. If the object is not as it was seen, the result is {@code AlreadyDone}, and the next observation shows it.
      *
-     * @param object what it is to be
+     * @param object the desired object
      * @param version {@code metadata.resourceVersion} as it was seen; empty if it did not exist
      */
     record Write(ClientObject object, Optional<String> version) implements ClientAction {
-        /** Writes an object over the one with its name among these. */
+        /** Takes the version from the object of the same name in {@code seen}. */
         public Write(ClientObject object, ClientObjects seen) {
             this(object, seen.like(object).map(ClientObjects.Seen::version));
         }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * {@code status} of a ValkeyCluster, without {@code formedAt}.
  *
- * @param state one word
+ * @param state the cluster's state in one word
  * @param message the worst problem; empty if there is none
  * @param observedGeneration the generation that this status describes
  * @param conditions in the order in which they are shown
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param slotsAssigned slots with an owner in the majority view, 0 to 16384
  * @param version of the server, if the spec is usable
  * @param endpoint host and port for clients
- * @param details further fields
+ * @param details the optional parts of the status
  */
 public record ClusterStatus(
         ClusterState state,
@@ -91,7 +91,7 @@ public record ClusterStatus(
 
     /**
      * True if this status describes a cluster that is still being created. While an input can't be used, the state does not show
-     * that. Then the condition {@code Progressing} does, until every slot has had an owner. From then on there is data to lose.
+     * that. Then the condition {@code Progressing} shows it, until every slot has had an owner and so may hold data.
      */
     public boolean creating() {
         return condition(PROGRESSING)
@@ -101,7 +101,7 @@ public record ClusterStatus(
 
     /**
      * True if this status is Active, and the cluster still has as many pods as it asks for, all of them Ready. Replaced pods that a dead
-     * Kubernetes node has left behind don't count. No server was asked.
+     * Kubernetes node has left behind don't count. It judges by the pods alone, and asks no server.
      */
     public boolean looksWellWith(Collection<PodView> pods) {
         return state == ClusterState.ACTIVE

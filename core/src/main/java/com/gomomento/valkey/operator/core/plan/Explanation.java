@@ -3,10 +3,10 @@ package com.gomomento.valkey.operator.core.plan;
 import java.util.List;
 
 /**
- * Why a plan is as it is: what each rule asked for, told, and waits for. Made by {@link Planner#explain}.
+ * A plan, with what each rule asked for, reported, and waits for. {@link Planner#explain} makes it.
  *
  * @param plan the plan that is explained
- * @param parts what each rule added, in the order in which the rules spoke. Rules that found nothing to do are left out
+ * @param parts what each rule added, in the order in which the rules ran. Rules that found nothing to do are left out
  */
 public record Explanation(Plan plan, List<Part> parts) {
 
@@ -18,8 +18,8 @@ public record Explanation(Plan plan, List<Part> parts) {
     /**
      * What one rule added to a plan.
      *
-     * @param rule the rule's class, such as {@code RollRule}; docs/dev/DECISIONS.md describes each. Or another part of the
-     *     planner that speaks, such as {@code Planner} for an input that can't be used
+     * @param rule the rule's class, such as {@code RollRule}; docs/dev/DECISIONS.md describes each. It may also be another part of the
+     *     planner, such as {@code Planner} for an input that can't be used
      * @param actions what it asked for. A paused cluster's plan has none of them
      * @param reasons what it told users
      * @param waits why it holds back: each completes a sentence that begins with "waits until", such as {@code most primaries

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What must still be true of a node just before it gets a command. A plan is made from what was seen a moment ago. So its
+ * Checks what must still be true of a node just before it gets a command. A plan is made from what was seen a moment ago. So its
  * executor asks the node once more, on the connection that the command will take, and sends the command only if these checks
  * allow it.
  */
@@ -57,7 +57,7 @@ public final class Guards {
         };
     }
 
-    /** True if a node knows a peer at its present address, and their introduction is over. */
+    /** True if a node knows a peer at its present address, and their handshake is over. */
     public static boolean met(Reachable now, ValkeyAction.Peer peer) {
         return now.view()
                 .of(peer.nodeId())
@@ -136,7 +136,7 @@ public final class Guards {
         return new Go();
     }
 
-    /** Returns a node that follows this one and is held alive. */
+    /** Returns a replica of the node {@code id} that is healthy and connected in this view. */
     public static Optional<MemberBelief> follower(Reachable now, NodeId id) {
         return now.view().all().stream()
                 .filter(other ->
@@ -165,7 +165,7 @@ public final class Guards {
         };
     }
 
-    /** True if a replica has noticed that its primary is gone: replication has stopped, or the replica holds the primary dead. */
+    /** True if a replica has noticed that its primary is gone: replication has stopped, or the primary is {@link #dead} in its view. */
     public static boolean abandoned(Reachable replica, NodeId primary) {
         return dead(replica, primary)
                 || replica.replication().filter(ReplicaLink::up).isEmpty();
@@ -187,7 +187,7 @@ public final class Guards {
         return !now.clusterOk() || voters == 0 || reached >= voters / 2 + 1;
     }
 
-    /** True if a node holds another one dead, or has no link to it. */
+    /** True if a node flags another one as failing or failed, or has no link to it. */
     public static boolean dead(Reachable now, NodeId id) {
         return now.view()
                 .of(id)

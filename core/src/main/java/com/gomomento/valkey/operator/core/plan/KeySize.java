@@ -15,10 +15,10 @@ import java.util.Locale;
  */
 public record KeySize(int slot, int database, String name, long bytes, long elements) {
 
-    /** A smaller key moves in a blink, so its size is never the reason why a move fails. */
+    /** A smaller key moves almost at once, so its size is never the reason why a move fails. */
     private static final long LARGE_BYTES = 8 << 20;
 
-    /** What a server needs for an element beside its content. That part does not travel. */
+    /** The bytes that a server needs for an element beside its content. {@code MIGRATE} does not send them. */
     private static final long ELEMENT_OVERHEAD = 24;
 
     private static final int SHOWN_BYTES = 48;
@@ -55,12 +55,12 @@ public record KeySize(int slot, int database, String name, long bytes, long elem
         return bytes >= LARGE_BYTES;
     }
 
-    /** Returns about how many bytes travel. */
+    /** Returns about how many bytes {@code MIGRATE} sends. */
     long payload() {
         return Math.max(bytes / 4, bytes - ELEMENT_OVERHEAD * elements);
     }
 
-    /** True if both have the same place and, as far as it is shown, the same name. */
+    /** True if both have the same slot, the same database and, as far as it is shown, the same name. */
     public boolean isSameKey(KeySize other) {
         return slot == other.slot && database == other.database && name.equals(other.name);
     }

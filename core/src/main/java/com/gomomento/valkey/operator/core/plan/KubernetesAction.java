@@ -77,7 +77,7 @@ public sealed interface KubernetesAction extends Action {
 
     /**
      * Create a member: first its ValkeyNode, as the record of the intention, then the pod of the same name. The name derives from
-     * what the member replaces. So an operator that decides twice, or on old news, meets its own first attempt and creates
+     * what the member replaces. So an operator that decides twice, or on a stale cache, finds its own first attempt and creates
      * nothing twice.
      *
      * @param name of the ValkeyNode and the pod
@@ -88,7 +88,7 @@ public sealed interface KubernetesAction extends Action {
      * @param template fingerprint of the inputs, for the pod's annotation
      * @param aclFile fingerprint of the ACL file that the pod will read, for its annotation
      * @param avoids names of Kubernetes nodes on which the pod must not run
-     * @param details what else it is made with
+     * @param details its volume, and how the server loads it
      */
     record CreateMember(
             NodeName name,
@@ -197,8 +197,8 @@ public sealed interface KubernetesAction extends Action {
     }
 
     /**
-     * Delete a pod if nothing of it has changed since it was seen. The operator's news may be old, but a pod shows what other
-     * operators and its kubelet do to it. So a server stays if it has started, or become its shard's primary, in the meantime.
+     * Delete a pod if nothing of it has changed since it was seen. The operator's cache may be stale, but other operators and the kubelet
+     * change the pod's resourceVersion. So a server stays if it has started, or become its shard's primary, in the meantime.
      *
      * @param version {@code metadata.resourceVersion} as it was seen
      * @param graceSeconds how long its process may take to end, 0 or more
@@ -236,7 +236,7 @@ public sealed interface KubernetesAction extends Action {
     }
 
     /**
-     * Set labels and annotations on a living pod. All others stay as they are.
+     * Set labels and annotations on an existing pod. All others stay as they are.
      *
      * @param labels to set
      * @param annotations to set

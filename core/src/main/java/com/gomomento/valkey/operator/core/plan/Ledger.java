@@ -22,15 +22,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the operator remembers of a cluster between two steps, in memory only. It may be lost at any time. That makes the operator
- * slower or more talkative, never wrong.
+ * What the operator remembers of a cluster between two steps, in memory only. It may be lost at any time. The operator is then
+ * slower or logs more, but decides nothing wrong.
  *
  * @param cluster UID of the ValkeyCluster; empty before the first step
  * @param lastGood the last usable spec
  * @param refusals actions that were refused, by {@link Action#key()}
- * @param pending actions that take a while to show, by {@link Action#key()}, with the time by which they must have
+ * @param pending actions that take a while to show, by {@link Action#key()}, with the time by which each must show
  * @param endings pods that were seen to end or to be deleted, by name; kept while their ValkeyNode exists
- * @param silentSince members that do not answer, and do not say either that they load their data; also members whose pods no
+ * @param silentSince members that neither answer nor say that they are loading their data; also members whose pods no
  *     kubelet has noticed
  * @param hungSince silent members whose Kubernetes nodes accept connections all the same, and that their replicas have lost, too
  * @param unreachedSince members that are starting and have never answered, though nothing is known to be wrong with them
@@ -40,16 +40,16 @@ import java.util.TreeSet;
  * @param moving how slots are shared out among the present number of shards; empty if they are even by number
  * @param setbacks kept only for compatibility; the planner neither reads nor fills it
  * @param directives what servers said to new directives, by member, while that matters
- * @param doubt about a new spec that was seen to fail and that no member runs with
+ * @param doubt a new spec that was seen to fail and that no member runs with
  * @param disowned slots that views give to nodes which don't have them
  * @param wordedAt when the status was last written only because its words had changed
  * @param said what was logged since the last heartbeat, by subject
- * @param nextHeartbeat when the next signs of life are due
+ * @param nextHeartbeat when the next heartbeat is due
  * @param memory what each member used when it last answered
  * @param writes how fast the data of each member changes
  * @param givenUp slots of lost shards that nobody serves again yet. Their loss was told.
  * @param access what servers have told of their users and certificates
- * @param details all further memories
+ * @param details the planner's internal memories
  */
 public record Ledger(
         String cluster,
@@ -81,20 +81,20 @@ public record Ledger(
     public static final Ledger EMPTY = knowing("", Optional.empty());
 
     /**
-     * Signs of life are due every 30 s. If the next ones are further away than this, the clock was set back. A clock that is
+     * A heartbeat is due every 30 s. If the next one is further away than this, the clock was set back. A clock that is
      * corrected bit by bit is never that far off.
      */
     private static final Duration SET_BACK = Duration.ofMinutes(1);
 
     /**
-     * Returns what still holds for the cluster with this UID at {@code now}. Nothing holds of a deleted cluster of the same name,
-     * because its spec and its users were another's. If the clock was set back, no remembered time holds. Otherwise the planner
+     * Returns what still holds for the cluster with this UID at {@code now}. The ledger of a deleted cluster of the same name is dropped,
+     * with its spec and its users. If the clock was set back, no remembered time holds. Otherwise the planner
      * would wait for as long as the clock went back.
      */
     public Ledger of(String uid, Instant now) {
-        boolean namesakes = !cluster.isEmpty() && !cluster.equals(uid);
+        boolean recreated = !cluster.isEmpty() && !cluster.equals(uid);
         boolean setBack = nextHeartbeat.isAfter(now.plus(SET_BACK));
-        return namesakes ? knowing(uid, Optional.empty()) : setBack ? knowing(uid, lastGood) : this;
+        return recreated ? knowing(uid, Optional.empty()) : setBack ? knowing(uid, lastGood) : this;
     }
 
     /** Copies its maps. */
@@ -331,7 +331,7 @@ public record Ledger(
     }
 
     /**
-     * How far the end of a pod has come.
+     * A pod that has ended, or is being deleted.
      *
      * @param podUid UID of the pod
      * @param finished whether its processes have ended for good. Otherwise it was told to end, and its server may still run.
@@ -348,7 +348,7 @@ public record Ledger(
      */
     public record Moving(int shards, int slots, SlotSizes sizes) {
 
-        /** Creates one without sizes: all slots count the same. */
+        /** Creates a resharding without slot sizes, in which all slots count the same. */
         public Moving(int shards, int slots) {
             this(shards, slots, SlotSizes.UNKNOWN);
         }
@@ -367,7 +367,7 @@ public record Ledger(
      *
      * @param inputs fingerprint of what the members were made from
      * @param why in Kubernetes' or the server's words
-     * @param vain whether members can't be made from earlier inputs either. Then nothing is better than the new spec.
+     * @param vain whether members made from the earlier inputs fail, too. Then going back does not help.
      */
     public record Doubt(Fingerprint inputs, String why, boolean vain) {}
 
@@ -375,7 +375,7 @@ public record Ledger(
      * Slots that no node has, though some view gives them to a live node. That node says itself that it doesn't have them.
      *
      * @param slots 1 or more
-     * @param since when exactly these were first seen so
+     * @param since when exactly this set of slots was first seen without an owner
      */
     public record Disowned(SlotSet slots, Instant since) {}
 
@@ -415,9 +415,9 @@ public record Ledger(
         }
 
         /**
-         * Returns what a server means that refuses {@code CONFIG SET}. Empty if the refusal was not about the directives.
+         * Interprets a server's error reply to {@code CONFIG SET}. Empty if the refusal was not about the directives.
          *
-         * @param words the server's own
+         * @param words the error reply
          */
         public static Optional<DirectivesAnswer> refused(SortedMap<String, String> changes, String words) {
             if (AT_START_ONLY.stream().anyMatch(words::contains)) {
@@ -430,10 +430,10 @@ public record Ledger(
     }
 
     /**
-     * An action that the other side refused.
+     * An action that Kubernetes or a server refused.
      *
-     * @param reason in the other side's words
-     * @param definite whether surely nothing was done. Otherwise it may have been done.
+     * @param reason the error message
+     * @param definite true if the action surely had no effect; false if it may have had one
      * @param times how often in a row, 1 or more
      * @param retryAt the action is not tried again before this time
      */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Further memories of a {@link Ledger}. Only the planner reads them, so a program that embeds it just passes them on. */
+/** The internal memories of a {@link Ledger}. Only the planner reads them, so a program that embeds it just passes them on. */
 public final class LedgerDetails {
 
     /** Remembers nothing. */
@@ -20,8 +20,8 @@ public final class LedgerDetails {
     }
 
     /**
-     * The config epoch that the primaries on the operator's side of a cut need before they serve again. It is kept only while most primaries
-     * are missing, so it never keeps a cluster from resting.
+     * The config epoch that the primaries on the operator's side of a network partition need before they serve again. It is kept only
+     * while most primaries are missing, so it never keeps a cluster from resting.
      *
      * @param epoch higher than any that the other side can have reached
      * @param since when the operator began to raise epochs

@@ -26,23 +26,23 @@ import java.util.stream.Stream;
  * Decides what a new ValkeyCluster does with the objects of an earlier one of its name (invariant S31). A pure function. {@link Planner}
  * must wait until it is done, because it would form an empty cluster beside servers that have the data.
  *
- * <p>Each step does the first of these that is not done, so the next one can go on after a crash:
+ * <p>Each step does the first of these tasks that is still open, so that the next step can go on after a crash:
  *
  * <ol>
  *   <li>It waits for objects that a backup tool is still restoring.
- *   <li>It writes the earlier cluster's size into the status, and that it has served. So a loss of data is told, and
+ *   <li>It writes the earlier cluster's size into the status, and that it has served. So a loss of data is reported, and
  *       {@code spec.bootstrap} is not repeated.
- *   <li>It takes the ValkeyNodes, and then the pods, of servers that may have data in their memory only. It deletes the others.
- *   <li>With a server, it takes the Secrets and EndpointSlices. Without any, it deletes them, so a copy gets passwords of its own.
- *   <li>It takes the rest. With the ConfigMap, the cluster is no longer {@link ObjectView#blank}.
+ *   <li>It takes over the ValkeyNodes, and then the pods, of servers that may have data in their memory only. It deletes the others.
+ *   <li>If a server is left, it takes over the Secrets and EndpointSlices. Otherwise it deletes them, so that a copied cluster gets new passwords.
+ *   <li>It takes over the rest. Once it owns the ConfigMap, the cluster is no longer {@link ObjectView#blank}.
  * </ol>
  */
 public final class LeftoverPlanner {
 
-    /** Backup tools create several objects a second. */
+    /** A restore counts as over after this time without a new object. Backup tools create several objects a second. */
     private static final Duration QUIET = Duration.ofSeconds(10);
 
-    /** They may wait for a snapshot before they create its claim. */
+    /** A backup tool may wait for a volume snapshot before it creates the PersistentVolumeClaim. */
     private static final Duration QUIET_WITHOUT_DATA = Duration.ofMinutes(1);
 
     private static final Duration POLL = Duration.ofSeconds(2);
@@ -54,7 +54,7 @@ public final class LeftoverPlanner {
     private final Optional<ClusterNote> predecessor;
     private final Map<Leftover, Leftover.Pod> pods = new LinkedHashMap<>();
 
-    /** The UIDs of the pods that ValkeyNodes name. Such a pod is no copy. */
+    /** The UIDs of the pods that ValkeyNodes name. Such a pod is an original, and was not restored by a backup tool. */
     private final Set<String> named = new HashSet<>();
 
     /**
@@ -81,7 +81,7 @@ public final class LeftoverPlanner {
         }
     }
 
-    /** Returns the next step; empty if the cluster is the planner's. */
+    /** Returns the next step; empty if {@link Planner} may go on with the cluster. */
     public static Optional<Step> next(ClusterDeclaration cluster, KubernetesView kubernetes, Instant now) {
         return kubernetes
                 .details()
@@ -94,7 +94,7 @@ public final class LeftoverPlanner {
                         .or(planner::writes));
     }
 
-    /** Returns what a backup tool may still bring. */
+    /** Returns a status message if a backup tool may still be restoring objects. */
     private Optional<String> arrivals(Instant now) {
         Optional<Leftover> receiving = firstPod(pod -> pod.phase() == Leftover.Phase.RECEIVING_FILES);
         if (receiving.isPresent()) {
@@ -124,7 +124,7 @@ public final class LeftoverPlanner {
                         : awaitsBackup);
     }
 
-    /** Returns why a person has to decide. */
+    /** Returns a status message if the user has to decide what happens to the leftovers. */
     private Optional<String> obstacle() {
         Optional<Leftover> unfit = firstPod(pod -> pod.phase() == Leftover.Phase.RUNNING
                 && pod.source() != Leftover.Source.OTHER_NAMESPACE
@@ -191,7 +191,7 @@ public final class LeftoverPlanner {
     }
 
     /**
-     * True unless the pod's server has no data, or has it all on a volume. A copy of a pod with a volume believes in addresses of the past,
+     * True unless the pod's server has no data, or has it all on a volume. A restored pod with a volume knows only outdated addresses,
      * so its shard is started anew from the best volume.
      */
     private boolean keeps(Leftover leftover) {

@@ -36,7 +36,7 @@ public final class Markers {
 
     /**
      * Annotation: memory in bytes that the operator has asked for while the pod runs, until the pod is made for that size or has its own
-     * size back. So a pod that is larger than its resources say tells whether the operator has to take memory back.
+     * size back. If a pod is larger than {@link #RESOURCES} says, this tells whether the operator has to take memory back.
      */
     public static final String RESIZED_TO = PREFIX + "resized-to";
 
@@ -68,7 +68,7 @@ public final class Markers {
     public static final String ACCESS = PREFIX + "access";
 
     /**
-     * Annotation: Kubernetes nodes on which the pod must not run, between spaces. Mostly empty, and missing on pods of earlier releases.
+     * Annotation: Kubernetes nodes on which the pod must not run, separated by spaces. Mostly empty, and missing on pods of earlier releases.
      */
     public static final String AVOIDS = PREFIX + "avoids";
 
@@ -111,7 +111,7 @@ public final class Markers {
     /** Label that Kubernetes recommends: {@link #OPERATOR}. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-    /** What the operator calls itself. */
+    /** The operator's name in the label {@link #MANAGED_BY}. */
     public static final String OPERATOR = "valkey-operator";
 
     private Markers() {}

@@ -4,10 +4,10 @@ import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What else a new member is made with. Begin with {@link #NONE}, and add what is known. Immutable. */
+/** The volume of a new member, and how its server loads it. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class MemberDetails {
 
-    /** Nothing further. */
+    /** The details of a member without a volume. */
     public static final MemberDetails NONE = new MemberDetails(Optional.empty(), false);
 
     private final Optional<MemberVolume> volume;

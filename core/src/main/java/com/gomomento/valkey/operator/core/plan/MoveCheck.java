@@ -30,7 +30,7 @@ public final class MoveCheck {
     /** Measured for both ends together, with a whole CPU each: 0.5 µs for a field of a hash, 1 µs for one of a sorted set. */
     private static final double NANOS_AN_ELEMENT = 700;
 
-    /** Measured likewise: 9 ns for a byte of a string. */
+    /** Measured in the same way: 9 ns for a byte of a string. */
     private static final double NANOS_A_BYTE = 10;
 
     private final End source;
@@ -131,7 +131,7 @@ public final class MoveCheck {
                 : shorter(safePause(), PATIENCE.plus(pause(key)));
     }
 
-    /** True if a pause came so close to {@code cluster-node-timeout} that the like must not happen again. */
+    /** True if a pause came so close to {@code cluster-node-timeout} that it must not happen again. */
     public boolean isHarmful(Duration pause) {
         return pause.compareTo(safePause().multipliedBy(3).dividedBy(2)) > 0;
     }

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The sentences for a move key by key that has harmed clients. An executor gives one as the reason of its result. The planner
+ * Writes and reads the sentences about a key-by-key migration that has harmed clients. An executor gives one as the reason of its result. The planner
  * turns it into values and stores those on the pods, so that no operator repeats the move unchanged.
  */
 public final class MoveHarm {

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What the planner knows about a move key by key, and the two servers can't tell. {@link MoveCheck} judges keys by it. */
+/** The limits of a key-by-key migration that only the planner knows, and not the two servers. {@link MoveCheck} judges keys by them. */
 public final class MoveLimits {
 
     /** Nothing is known: each server is taken to have a whole CPU, and no limit of memory. */
     public static final MoveLimits NONE = new MoveLimits(1000, 0, Optional.empty(), Optional.empty());
 
-    /** For this long after the target was given slots, the source may be told so without another look. */
+    /** For this long after the target was given slots, the source may be told so without checking the target again. */
     public static final Duration FRESH = Duration.ofMillis(400);
 
     /** A call that has locked both ends of a move opens and assigns slots only for this long. */

@@ -94,8 +94,8 @@ final class NextLedger {
         boolean known = before.filter(moving -> !moving.sizes().isEmpty()).isPresent();
         if (draft.resharding().slotsLeft().isEmpty()
                 || (known && draft.resharding().wasBegunByOthers())) {
-            // The sizes say that this is even. Without them, the numbers of slots would look uneven. What
-            // another operator moves after this is even enough, too: otherwise both would go on for ever.
+            // The sizes are kept, because without them the numbers of slots would look uneven. The result of
+            // another operator's moves counts as even, too. Otherwise both would move slots for ever.
             return before.filter(_ -> known).map(moving -> new Ledger.Moving(shards, 0, moving.sizes()));
         }
         int remaining = draft.resharding().slotsLeft().getAsInt();

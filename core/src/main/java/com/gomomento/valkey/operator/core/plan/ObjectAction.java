@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import java.util.Optional;
 
-/** A write that is the same for objects of every kind. It reaches only the object with the UID that was seen. */
+/** A write that is the same for objects of every kind. It applies only to the object with the UID that was seen. */
 public sealed interface ObjectAction extends Action {
 
     /**

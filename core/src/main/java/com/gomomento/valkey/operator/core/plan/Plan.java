@@ -33,7 +33,7 @@ public record Plan(
         nextSteps = List.copyOf(nextSteps);
     }
 
-    /** Creates a plan that does not tell its next steps. */
+    /** Creates a plan without {@code nextSteps}. */
     public Plan(
             List<Action> actions,
             ClusterStatus status,

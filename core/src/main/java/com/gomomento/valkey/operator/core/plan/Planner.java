@@ -75,7 +75,7 @@ import java.util.TreeMap;
 
 /**
  * Decides the next step of one cluster with an ordered list of rules. Each rule looks for one gap between spec and observation.
- * Nothing depends on a stored phase: state and lifecycle are results. A pure function: equal inputs give equal plans.
+ * No phase is stored, so each step derives state and lifecycle anew. The planner is a pure function, so equal inputs give equal plans.
  */
 public final class Planner {
 
@@ -203,7 +203,7 @@ public final class Planner {
 
     /**
      * Plans the step of a cluster if an object that belongs to it can't be read. The step changes nothing. It reports the
-     * problem, and gives the signs of life that are due.
+     * problem, and logs the heartbeat if it is due.
      *
      * @param published the present status, if any
      * @param unreadable which object can't be read, and why
@@ -309,7 +309,7 @@ public final class Planner {
                         .equals(declared.inputs().directives().wishText());
     }
 
-    /** What was refused of an earlier spec is neither told under a new one nor delays it. */
+    /** Forgets definite refusals when the spec changes, so that they are not reported for the new spec and do not delay it. */
     private static Ledger withoutOldRefusals(Ledger ledger, Optional<ClusterSpec> valid) {
         boolean changed = !ledger.refusals().isEmpty()
                 && valid.flatMap(spec -> ledger.lastGood()

@@ -16,7 +16,7 @@ public interface Planning {
     /**
      * Plans the next step; see {@link Planner#plan} for the arguments.
      *
-     * @return what to do, what to tell and what to remember
+     * @return the actions, the status and the next ledger
      */
     Plan plan(
             ClusterDeclaration declaration,

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.plan;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import java.util.Map;
 
-/** The annotations of users on pods. The planner only compares them, so a digest may stand for a long value. */
+/** Shortens and compares users' pod annotations. The planner only compares them, so a digest may stand for a long value. */
 public final class PodAnnotations {
 
     private static final int LONGEST_KEPT = 256;

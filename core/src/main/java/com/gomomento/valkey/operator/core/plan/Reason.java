@@ -42,7 +42,7 @@ public record Reason(Kind kind, String text) implements Comparable<Reason> {
         /** Ordinary progress. */
         PROGRESS;
 
-        /** True if somebody may have to help. Otherwise the operator only needs time, or does what it was told. */
+        /** True if the user may have to act. Otherwise the operator only needs time, or does what it was told. */
         public boolean isTrouble() {
             return this != PAUSED && compareTo(REPLACING) < 0;
         }

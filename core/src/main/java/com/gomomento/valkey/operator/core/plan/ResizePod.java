@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import java.time.Duration;
 
 /**
- * Change how much CPU and memory the server of a living pod may use. Its process runs on. Requests and limits stay equal.
+ * Change how much CPU and memory the server of a running pod may use, without a restart. Requests and limits stay equal.
  *
  * <p>The API server only notes the new amounts. Whether the Kubernetes node has room for them, and when they are in force, shows in
  * {@link PodView#sizing}.

@@ -40,14 +40,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a server is started with, from three sources:
+ * The configuration that a server starts with. It has three sources:
  *
  * <ol>
  *   <li>{@code valkey.conf} is the same for every member of every cluster. It has what the operator manages, and the operator's
  *       defaults.
  *   <li>The user's directives come with the pod, in its annotation {@link Markers#DIRECTIVES}. The kubelet shows the annotation
  *       to the server as a file. So what a pod notes and what its server reads can't differ, whenever the server starts.
- *   <li>Everything else that is the pod's own is on its command line.
+ *   <li>All other directives that depend on the spec are on the server's command line.
  * </ol>
  */
 public final class ServerConfig {
@@ -119,14 +119,14 @@ public final class ServerConfig {
     /** Without a cluster bus, only these pings tell a replica that its primary is alive. */
     private static final String PING_PERIOD = "repl-ping-replica-period";
 
-    /** How servers copy their data, unless the user sets it. Servers take these at run time, too. */
+    /** The defaults for full syncs, which the user may override. Servers take these at run time, too. */
     public static final SortedMap<String, String> COPY_DEFAULTS =
             Collections.unmodifiableSortedMap(new TreeMap<>(Map.of(
                     // Otherwise every first sync waits 5 s for more replicas to join in.
                     "repl-diskless-sync-delay", "0",
-                    // A server that compresses its copy may need twice its memory for it, and four times as long.
+                    // A server that compresses its snapshot may need twice its memory for it, and four times as long.
                     "rdbcompression", "no",
-                    // If memory runs out all the same, the kernel ends the process that copies, and not the server.
+                    // If memory runs out all the same, the kernel ends the forked child, and not the server.
                     // That helps where the kernel may end a single process of a container.
                     "oom-score-adj", "yes",
                     "oom-score-adj-values", "0 0 800")));
@@ -146,7 +146,7 @@ public final class ServerConfig {
     private static final String FILE = lines(DEFAULTS) + lines(COPY_DEFAULTS) + "include " + DIRECTIVES_DIR
             + "/*.conf\n" + lines(MANAGED) + "include " + ACCESS_DIR + "/replication.conf\n";
 
-    /** Since this release a server can hand over before it ends, and moves slots as a whole. */
+    /** Since this release a primary can fail over before it shuts down, and has atomic slot migration. */
     private static final ServerVersion V9_0 = new ServerVersion(9, 0, 0);
 
     private ServerConfig() {}
@@ -171,8 +171,8 @@ public final class ServerConfig {
      *   <li>How much memory the server uses, and how much of it for replicas.
      *   <li>A primary that is told to end hands over first, for example when its Kubernetes node is drained. Otherwise the shard would
      *       wait for an election.
-     *   <li>A slot migration may end with a short pause while some writes are still on their way. Otherwise it would need a pause
-     *       by chance, and might never end.
+     *   <li>A slot migration may end with a short pause while some writes are still on their way. Otherwise it would have to wait for
+     *       a moment without writes, and might never end.
      *   <li>With TLS, the plain port stays closed.
      * </ol>
      */
@@ -212,8 +212,8 @@ public final class ServerConfig {
 
     /**
      * Returns how much may wait for each replica ({@code client-output-buffer-limit}). That is half of what data leaves free. The other
-     * half is for the pages that change during a copy, and a copy needs both. The engine's own 256 MB would be full before a large shard
-     * is copied, and the copy would begin anew for ever.
+     * half is for the pages that change during a full sync, which needs both. The engine's own 256 MB would be full before a large shard
+     * is copied, and the full sync would start over for ever.
      *
      * @param users the user's directives
      * @param leftBytes what data leaves free of the container's memory
@@ -299,7 +299,7 @@ public final class ServerConfig {
         return Check.isDigits(noted, 2) && !noted.startsWith("0") ? Integer.parseInt(noted) : EARLIER_DATA_PERCENT;
     }
 
-    /** Returns the names of the directives that a pod's server is asked for: the user's, and those of copies. */
+    /** Returns the names of the directives that a pod's server is asked for. They are the user's, and those that the operator sets. */
     public static SortedSet<String> directivesOf(PodView pod, Optional<ClusterSpec> known) {
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(COPY_DEFAULTS.keySet());
@@ -323,7 +323,7 @@ public final class ServerConfig {
         return names;
     }
 
-    /** True if the operator sets this directive by itself, at run time, for the sake of copies on replicas and volumes. */
+    /** True if the operator sets this directive by itself, at run time, for replication or for the append-only file. */
     public static boolean isOfCopies(String directive) {
         return COPY_DEFAULTS.containsKey(directive)
                 || directive.equals(BUFFER_LIMIT)
@@ -396,14 +396,14 @@ public final class ServerConfig {
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 
-    /** True if the user keeps replicas from standing for election by themselves.  */
+    /** True if the user keeps replicas from standing for election by themselves. */
     public static boolean forbidsElections(ClusterSpec spec) {
         return spec.server().directives().entrySet().stream()
                 .anyMatch(set -> Directive.nameOf(set.getKey()).equals("cluster-replica-no-failover")
                         && set.getValue().equalsIgnoreCase("yes"));
     }
 
-    /** Returns the time after which a server holds another one failed. */
+    /** Returns the time after which a server flags an unreachable node as failing. */
     public static Duration nodeTimeout(ClusterSpec spec) {
         return Duration.ofMillis(number(spec, "cluster-node-timeout", 15_000));
     }
@@ -433,7 +433,7 @@ public final class ServerConfig {
         return Directives.parse(text).values();
     }
 
-    /** True if a running server can get from some directives to others. */
+    /** True if {@code CONFIG SET} can bring a running server from the first directives to the second. */
     public static boolean changesAtRunTime(SortedMap<String, String> from, SortedMap<String, String> to) {
         return Directives.of(from)
                 .changeTo(to)

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class SpecInForce {
 
-    /** In characters. Kubernetes limits the size of the ValkeyCluster, which has the spec twice then. */
+    /** The longest spec that is stored, in characters. The ValkeyCluster then has the spec twice, and Kubernetes limits its size. */
     private static final int LONGEST = 128 << 10;
 
     private final ClusterDeclaration declaration;
@@ -53,7 +53,7 @@ public final class SpecInForce {
         WRITTEN,
         /** It is an earlier one, from the status or from the operator's memory. */
         EARLIER,
-        /** It has the users of the ACL file as it is, and perhaps only what pods tell. */
+        /** Its users are unknown, so the ACL file stays as it is. The rest is an earlier spec, or derived from the pods. */
         PODS
     }
 
@@ -62,7 +62,7 @@ public final class SpecInForce {
         return declaration;
     }
 
-    /** Returns what they resolve to; empty if no valid spec is known, and no running pod tells one. */
+    /** Returns what the declaration resolves to; empty if no valid spec is known, and no running pod tells one. */
     Optional<ClusterSpec> spec() {
         return spec;
     }
@@ -140,7 +140,7 @@ public final class SpecInForce {
         return published.flatMap(status -> status.details().specInForce());
     }
 
-    /** Returns the further fields of the written spec and of the stored one. Until a step has chosen, either may be in force. */
+    /** Returns the details of the written spec and of the stored one. Until a step has chosen, either may be in force. */
     public static Stream<DeclarationDetails> eitherOf(ClusterDeclaration written, Optional<ClusterStatus> published) {
         return Stream.concat(Stream.of(written), stored(published).map(StoredSpec::declaration).stream())
                 .map(ClusterDeclaration::details);
@@ -202,7 +202,7 @@ public final class SpecInForce {
         return kept.equals(details) ? written : written.withDetails(kept);
     }
 
-    /** For a cluster that has been Invalid since before its spec was stored. Its volumes stay as they are, and no backup expires. */
+    /** Returns the declaration of a cluster that was Invalid before any spec was stored. Its volumes stay as they are, and no backup expires. */
     private static ClusterDeclaration asPodsShow(ClusterDeclaration written, Observation observation) {
         DeclarationDetails details = written.details();
         KubernetesView view = observation.kubernetes();

@@ -8,9 +8,9 @@ import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Further fields of the status of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
+/** The optional parts of the status of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class StatusDetails {
-    /** Nothing further. */
+    /** Has none of the parts. */
     public static final StatusDetails NONE = new StatusDetails(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 

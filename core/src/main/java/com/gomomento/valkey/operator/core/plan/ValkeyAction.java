@@ -127,7 +127,7 @@ public sealed interface ValkeyAction extends Action {
 
     /**
      * Make a replica the primary of its shard ({@code CLUSTER FAILOVER}). Guard: it follows {@code primary}, and its link is up.
-     * For a take-over its link is down, or it holds the primary dead (invariant S5).
+     * For a take-over its link is down, or it flags the primary as failed (invariant S5).
      *
      * @param node the replica
      * @param nodeId its id
@@ -138,7 +138,7 @@ public sealed interface ValkeyAction extends Action {
 
         /** How a replica becomes a primary. */
         public enum Mode {
-            /** The primary is alive. It pauses its clients and hands over every byte. */
+            /** The primary is alive. It pauses its clients until the replica has all its writes. */
             GRACEFUL,
             /** Like {@link #GRACEFUL}, done so that no Kubernetes node has most primaries. */
             SPREAD,
@@ -190,7 +190,7 @@ public sealed interface ValkeyAction extends Action {
         public enum Method {
             /** {@code CLUSTER MIGRATESLOTS}, server 9.0 and later. */
             ATOMIC,
-            /** {@code CLUSTER SETSLOT} and {@code MIGRATE}, which every server can. */
+            /** {@code CLUSTER SETSLOT} and {@code MIGRATE}, which every server supports. */
             KEY_BY_KEY
         }
 
@@ -240,7 +240,7 @@ public sealed interface ValkeyAction extends Action {
     /**
      * Close open slots whose other end is dead, or that are open on replicas only ({@code CLUSTER SETSLOT STABLE}). Replicas hear
      * what their primary is told. Guard: the slots that are open in the node's own view are open towards {@code peer}, and the
-     * view holds the peer dead or does not list it.
+     * view shows the peer as dead or does not list it.
      *
      * @param node a primary
      * @param nodeId its id
@@ -282,7 +282,7 @@ public sealed interface ValkeyAction extends Action {
 
     /**
      * Give a primary the greatest config epoch ({@code CLUSTER BUMPEPOCH}). Otherwise peers may never believe that a node follows
-     * this primary: if that node led before, with a greater epoch, they take the news for old. Guard: it is a primary, unless there is a floor.
+     * this primary. If that node led before, with a greater epoch, they ignore the change. Guard: it is a primary, unless there is a floor.
      *
      * @param floor the epoch that a series of these commands is to reach; 0 for a single command. A server that has the greatest epoch
      *     keeps it, so servers take turns, and replicas take part.

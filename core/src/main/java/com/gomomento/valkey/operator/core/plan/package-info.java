@@ -1,9 +1,8 @@
 /**
- * The front door of the planner: {@link com.gomomento.valkey.operator.core.plan.Planner} and the words of its API. A plan
- * is a function of its arguments: no clock, no randomness, no port, no logging.
+ * The API of the planner, which is {@link com.gomomento.valkey.operator.core.plan.Planner} with its inputs and results. A plan is a
+ * function of its arguments. The planner uses no clock, randomness, port or logger.
  *
- * <p>The packages below are rooms. Five of them hold rules, and each answers one question about a cluster: {@code pods},
- * {@code primaries}, {@code peers}, {@code slots} and {@code config}. {@code status} tells the user. Rules read a
- * {@code situation} and write a {@code rule.Draft}. Programs outside of core use only the package at the top.
+ * <p>The packages below this one are internal, and docs/dev/ARCHITECTURE.md lists them. Their rules read a {@code situation.Situation}
+ * and write a {@code rule.Draft}. Code outside of the planner uses only this package.
  */
 package com.gomomento.valkey.operator.core.plan;

@@ -22,12 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Gap: a server could be killed for memory by a copy that nobody has planned, as after a replica was cut off.
+ * Gap: an unplanned full sync, such as after a replica was cut off, could get a server OOM-killed.
  *
- * <p>Action: set the operator's defaults for copies at run time. A primary that lacks memory lets its replicas wait until it has more.
- * Full syncs that keep failing wait ever longer.
+ * <p>Action: set the operator's defaults for full syncs at run time. A primary that lacks memory lets its replicas wait until it has more.
+ * Full syncs that keep failing wait longer each time.
  *
- * <p>Evidence: what the server reports. What the user sets stays.
+ * <p>Evidence: what the server reports. Directives that the user has set are left alone.
  *
  * <p>Guard: the node id.
  *

@@ -63,10 +63,11 @@ record Directive(Optional<String> target, Optional<String> span, Optional<FieldM
 
     /** True if the span's field has the required value, or no value is required. */
     boolean valueMatches(Span actual) {
-        return field.flatMap(match -> match.value()
-                        .map(value ->
-                                actual.field(match.name()).map(value::matches).orElse(false)))
-                .orElse(true);
+        Optional<ValueMatch> required = field.flatMap(FieldMatch::value);
+        return required.isEmpty()
+                || actual.field(field.orElseThrow().name())
+                        .filter(required.get()::matches)
+                        .isPresent();
     }
 
     private int targetLength() {

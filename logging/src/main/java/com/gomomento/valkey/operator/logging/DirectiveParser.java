@@ -13,15 +13,6 @@ import java.util.regex.PatternSyntaxException;
  */
 final class DirectiveParser {
 
-    /** A directive, or the reason why the text is not a directive. */
-    sealed interface Result {
-        /** The text is a directive. */
-        record Parsed(Directive directive) implements Result {}
-
-        /** The text is not a directive. */
-        record Refused(String reason) implements Result {}
-    }
-
     private static final String BAD_LEVEL = "error parsing level filter: expected one of \"off\", \"error\", \"warn\","
             + " \"info\", \"debug\", \"trace\", or a number 0-5";
 
@@ -35,13 +26,10 @@ final class DirectiveParser {
         LEVEL
     }
 
-    /** Stops the parser. This class catches it. */
-    private static final class Stop extends Exception {
-        private final String reason;
-
-        Stop(String reason) {
+    /** The text is not a directive. The message gives the reason. */
+    static final class Invalid extends Exception {
+        Invalid(String reason) {
             super(reason, null, false, false);
-            this.reason = reason;
         }
     }
 
@@ -56,15 +44,11 @@ final class DirectiveParser {
         this.text = text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static Result parse(String text) {
-        try {
-            return new Result.Parsed(new DirectiveParser(text).read(trim(text)));
-        } catch (Stop stop) {
-            return new Result.Refused(stop.reason);
-        }
+    static Directive parse(String text) throws Invalid {
+        return new DirectiveParser(text).read(trim(text));
     }
 
-    private Directive read(String trimmed) throws Stop {
+    private Directive read(String trimmed) throws Invalid {
         int at = 0;
         for (int c : trimmed.codePoints().toArray()) {
             state = next(c, at);
@@ -78,7 +62,7 @@ final class DirectiveParser {
         };
     }
 
-    private State next(int c, int at) throws Stop {
+    private State next(int c, int at) throws Invalid {
         return switch (state) {
             case START -> start(c, at);
             case LEVEL_OR_TARGET -> c == '=' || c == '[' ? endTarget(c, at) : state;
@@ -90,7 +74,7 @@ final class DirectiveParser {
         };
     }
 
-    private State start(int c, int at) throws Stop {
+    private State start(int c, int at) throws Invalid {
         if (c == '[') {
             return open(State.SPAN, at + 1);
         }
@@ -100,23 +84,23 @@ final class DirectiveParser {
         return open(State.LEVEL_OR_TARGET, at);
     }
 
-    private State endTarget(int c, int at) throws Stop {
+    private State endTarget(int c, int at) throws Invalid {
         target = Optional.of(piece(at));
         return open(c == '=' ? State.LEVEL : State.SPAN, at + 1);
     }
 
     /** Ends the span name. Before a field, the name may be missing; {@code []} selects spans whose name is empty. */
-    private State endSpan(int c, int at) throws Stop {
+    private State endSpan(int c, int at) throws Invalid {
         span = Optional.of(piece(at)).filter(name -> c == ']' || !name.isEmpty());
         return c == ']' ? State.AFTER_BRACKET : open(State.FIELD, at + 1);
     }
 
-    private State endField(int at) throws Stop {
+    private State endField(int at) throws Invalid {
         field = Optional.of(field(piece(at)));
         return State.AFTER_FIELD;
     }
 
-    private State expect(boolean met, State following, int at) throws Stop {
+    private State expect(boolean met, State following, int at) throws Invalid {
         if (!met) {
             throw invalid();
         }
@@ -132,7 +116,7 @@ final class DirectiveParser {
      * The text from the start of the current piece to {@code end}. A cut inside a character is an error here;
      * tracing-subscriber panics there.
      */
-    private String piece(int end) throws Stop {
+    private String piece(int end) throws Invalid {
         if (splitsCharacter(pieceStart) || splitsCharacter(end)) {
             throw invalid();
         }
@@ -150,12 +134,12 @@ final class DirectiveParser {
                         () -> new Directive(Optional.of(word), Optional.empty(), Optional.empty(), LevelFilter.TRACE));
     }
 
-    private static LevelFilter level(String word) throws Stop {
-        return word.isEmpty() ? LevelFilter.TRACE : LevelFilter.parse(word).orElseThrow(() -> new Stop(BAD_LEVEL));
+    private static LevelFilter level(String word) throws Invalid {
+        return word.isEmpty() ? LevelFilter.TRACE : LevelFilter.parse(word).orElseThrow(() -> new Invalid(BAD_LEVEL));
     }
 
     /** Reads {@code name} or {@code name=value}. Text after a second {@code =} is dropped. */
-    private static Directive.FieldMatch field(String text) throws Stop {
+    private static Directive.FieldMatch field(String text) throws Invalid {
         if (text.isEmpty()) {
             throw invalid();
         }
@@ -166,12 +150,12 @@ final class DirectiveParser {
         try {
             return new Directive.FieldMatch(parts[0], Optional.of(ValueMatch.parse(parts[1])));
         } catch (PatternSyntaxException e) {
-            throw new Stop("invalid field filter: " + e.getDescription());
+            throw new Invalid("invalid field filter: " + e.getDescription());
         }
     }
 
-    private static Stop invalid() {
-        return new Stop("invalid filter directive");
+    private static Invalid invalid() {
+        return new Invalid("invalid filter directive");
     }
 
     private static boolean isAlphanumeric(int c) {

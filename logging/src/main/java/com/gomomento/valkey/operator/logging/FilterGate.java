@@ -70,7 +70,7 @@ final class FilterGate extends TurboFilter {
     }
 
     private Rules workOut(String loggerName) {
-        TargetRules byTarget = filter.rulesFor(Targets.of(loggerName));
+        TargetRules byTarget = filter.rulesFor(RustLogFilter.targetOf(loggerName));
         return new Rules(byTarget, byTarget.mostVerbose());
     }
 

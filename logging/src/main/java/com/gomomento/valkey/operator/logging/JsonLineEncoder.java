@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.logging;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.encoder.EncoderBase;
 import java.time.Instant;
@@ -102,12 +101,8 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
         Instant instant = event.getInstant();
         timestamps.write(out, instant == null ? Instant.ofEpochMilli(event.getTimeStamp()) : instant);
         out.ascii("\",\"level\":\"");
-        out.ascii(levelName(event.getLevel()));
+        out.ascii(LogbackLevels.toSlf4j(event.getLevel()).name());
         out.ascii("\",\"fields\":{");
-    }
-
-    private static String levelName(Level level) {
-        return LogbackLevels.toSlf4j(level).name();
     }
 
     private static void fields(ILoggingEvent event, Utf8Buffer out) {
@@ -180,7 +175,7 @@ public final class JsonLineEncoder extends EncoderBase<ILoggingEvent> {
     private static byte[] targetMember(String loggerName) {
         Utf8Buffer out = new Utf8Buffer(64);
         out.ascii(",\"target\":");
-        JsonText.string(out, Targets.of(loggerName));
+        JsonText.string(out, RustLogFilter.targetOf(loggerName));
         return out.toByteArray();
     }
 }

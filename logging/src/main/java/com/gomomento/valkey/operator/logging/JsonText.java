@@ -115,7 +115,7 @@ final class JsonText {
      * 15, and scientific with a signed exponent otherwise. Infinite values and NaN become null.
      */
     static void number(Utf8Buffer out, double value) {
-        if (Double.isNaN(value) || Double.isInfinite(value)) {
+        if (!Double.isFinite(value)) {
             out.ascii("null");
             return;
         }
@@ -125,61 +125,34 @@ final class JsonText {
             out.ascii(Double.toString(value));
             return;
         }
-        String text = decimal(magnitude);
-        int e = text.indexOf('E');
-        String mantissa = e < 0 ? text : text.substring(0, e);
-        int point = mantissa.indexOf('.');
-        String digits = mantissa.substring(0, point) + mantissa.substring(point + 1);
-        int exponent = point - 1 + (e < 0 ? 0 : Integer.parseInt(text.substring(e + 1)));
-        int first = 0;
-        while (first < digits.length() - 1 && digits.charAt(first) == '0') {
-            first++;
-        }
-        int last = digits.length();
-        while (last > first + 1 && digits.charAt(last - 1) == '0') {
-            last--;
-        }
         if (value < 0) {
             out.ascii('-');
         }
-        write(out, digits.substring(first, last), exponent - first);
+        BigDecimal decimal = fewestDigits(magnitude);
+        String digits = decimal.unscaledValue().toString();
+        int exponent = digits.length() - 1 - decimal.scale();
+        if (exponent < -5 || exponent > 15) {
+            out.ascii(digits.length() == 1 ? digits : digits.charAt(0) + "." + digits.substring(1));
+            out.ascii(exponent < 0 ? "e-" : "e+");
+            out.ascii(Integer.toString(Math.abs(exponent)));
+        } else {
+            out.ascii(decimal.toPlainString());
+            if (decimal.scale() <= 0) {
+                out.ascii(".0");
+            }
+        }
     }
 
     /**
-     * Formats the number with the fewest digits. The JDK always writes at least two. Below the normal range, one digit
+     * Returns the number with the fewest digits. The JDK always writes at least two. Below the normal range, one digit
      * is often enough, and it may differ from the first of those two.
      */
-    private static String decimal(double magnitude) {
-        String text = Double.toString(magnitude);
+    private static BigDecimal fewestDigits(double magnitude) {
+        BigDecimal decimal = BigDecimal.valueOf(magnitude).stripTrailingZeros();
         if (magnitude >= Double.MIN_NORMAL) {
-            return text;
+            return decimal;
         }
-        BigDecimal rounded = new BigDecimal(text).round(new MathContext(1));
-        return rounded.doubleValue() == magnitude ? rounded.unscaledValue() + ".0E" + -rounded.scale() : text;
-    }
-
-    private static void write(Utf8Buffer out, String digits, int exponent) {
-        int length = digits.length();
-        if (exponent < -5 || exponent > 15) {
-            out.ascii(digits.charAt(0));
-            if (length > 1) {
-                out.ascii('.');
-                out.ascii(digits.substring(1));
-            }
-            out.ascii(exponent < 0 ? "e-" : "e+");
-            out.ascii(Integer.toString(Math.abs(exponent)));
-        } else if (exponent < 0) {
-            out.ascii("0.");
-            out.ascii("0".repeat(-exponent - 1));
-            out.ascii(digits);
-        } else if (length <= exponent + 1) {
-            out.ascii(digits);
-            out.ascii("0".repeat(exponent + 1 - length));
-            out.ascii(".0");
-        } else {
-            out.ascii(digits.substring(0, exponent + 1));
-            out.ascii('.');
-            out.ascii(digits.substring(exponent + 1));
-        }
+        BigDecimal rounded = decimal.round(new MathContext(1));
+        return rounded.doubleValue() == magnitude ? rounded : decimal;
     }
 }

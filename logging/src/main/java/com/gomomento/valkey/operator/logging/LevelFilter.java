@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.logging;
 
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.event.Level;
@@ -18,8 +19,6 @@ public enum LevelFilter {
     DEBUG,
     /** Everything. */
     TRACE;
-
-    private static final LevelFilter[] BY_NUMBER = values();
 
     /** The filter for {@code level} and everything more severe. */
     public static LevelFilter of(Level level) {
@@ -52,21 +51,13 @@ public enum LevelFilter {
      * and leading zeros, because Rust's integer parser accepts them.
      */
     static Optional<LevelFilter> parse(String text) {
-        String digits = text.startsWith("+") ? text.substring(1) : text;
-        if (!digits.isEmpty() && digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            String significant = digits.replaceFirst("^0+(?=.)", "");
-            int number = significant.length() == 1 ? significant.charAt(0) - '0' : BY_NUMBER.length;
-            return number < BY_NUMBER.length ? Optional.of(BY_NUMBER[number]) : Optional.empty();
+        if (text.matches("\\+?0*[0-5]")) {
+            return Optional.of(values()[Integer.parseInt(text)]);
         }
-        return switch (asciiLowerCase(text)) {
-            case "off" -> Optional.of(OFF);
-            case "error" -> Optional.of(ERROR);
-            case "warn" -> Optional.of(WARN);
-            case "info" -> Optional.of(INFO);
-            case "debug" -> Optional.of(DEBUG);
-            case "trace" -> Optional.of(TRACE);
-            default -> Optional.empty();
-        };
+        String name = asciiLowerCase(text);
+        return Arrays.stream(values())
+                .filter(level -> asciiLowerCase(level.name()).equals(name))
+                .findFirst();
     }
 
     /**

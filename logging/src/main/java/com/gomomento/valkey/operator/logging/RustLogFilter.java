@@ -54,10 +54,10 @@ public final class RustLogFilter {
             if (part.isEmpty()) {
                 continue;
             }
-            switch (DirectiveParser.parse(part)) {
-                case DirectiveParser.Result.Parsed(Directive directive) -> directives.add(directive);
-                case DirectiveParser.Result.Refused(String reason) ->
-                    ignored.accept("ignoring `" + part + "`: " + reason);
+            try {
+                directives.add(DirectiveParser.parse(part));
+            } catch (DirectiveParser.Invalid e) {
+                ignored.accept("ignoring `" + part + "`: " + e.getMessage());
             }
         }
         return new RustLogFilter(directives);
@@ -96,6 +96,11 @@ public final class RustLogFilter {
         return rulesFor(target).level(hasField).allows(level) || opened(spans).allows(level);
     }
 
+    /** Returns the target for a logger's name: {@code operator.controller.acl} becomes {@code operator::controller::acl}. */
+    static String targetOf(String loggerName) {
+        return loggerName.replace(".", "::");
+    }
+
     /** The static directives for one target. */
     TargetRules rulesFor(String target) {
         List<Directive> byField = new ArrayList<>();
@@ -123,10 +128,11 @@ public final class RustLogFilter {
      * every directive is always hidden, unless a directive requires a field's value.
      *
      * @param opened the level up to which outer spans let events pass
+     * @return the level up to which events inside the span pass, whatever their target; empty if the span is hidden
      */
-    SpanVerdict judge(Span span, LevelFilter opened) {
+    Optional<LevelFilter> judge(Span span, LevelFilter opened) {
         if (!max.allows(span.level())) {
-            return new SpanVerdict.Hidden();
+            return Optional.empty();
         }
         boolean concerned = false;
         LevelFilter opens = LevelFilter.OFF;
@@ -138,7 +144,7 @@ public final class RustLogFilter {
         }
         boolean shown =
                 concerned || staticsShow(span) || (opened.allows(span.level()) && dynamicsMax.allows(span.level()));
-        return shown ? new SpanVerdict.Shown(opens) : new SpanVerdict.Hidden();
+        return shown ? Optional.of(opens) : Optional.empty();
     }
 
     private boolean staticsShow(Span span) {

@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.logging;
 
 import java.math.BigInteger;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -34,15 +33,10 @@ final class RustNumbers {
         if (NAN.matcher(text).matches()) {
             return Optional.of(Double.NaN);
         }
-        return REAL.matcher(text).matches()
-                ? Optional.of(Double.valueOf(text.toLowerCase(Locale.ROOT)))
-                : Optional.empty();
+        return REAL.matcher(text).matches() ? Optional.of(Double.valueOf(text)) : Optional.empty();
     }
 
     private static Optional<BigInteger> whole(Pattern grammar, String text) {
-        if (!grammar.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        return Optional.of(new BigInteger(text.startsWith("+") ? text.substring(1) : text));
+        return grammar.matcher(text).matches() ? Optional.of(new BigInteger(text)) : Optional.empty();
     }
 }

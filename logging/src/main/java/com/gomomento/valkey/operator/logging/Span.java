@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.logging;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /**
@@ -71,11 +71,9 @@ public record Span(String name, String target, Level level, List<SpanField> fiel
     }
 
     private Span with(SpanField field) {
-        return new Span(
-                name,
-                target,
-                level,
-                Stream.concat(fields.stream(), Stream.of(field)).toList());
+        List<SpanField> more = new ArrayList<>(fields);
+        more.add(field);
+        return new Span(name, target, level, more);
     }
 
     Optional<FieldValue> field(String fieldName) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.logging;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The spans that are open at some point, from the outermost to the innermost. Immutable, so it can be passed to other
@@ -38,12 +39,12 @@ public final class SpanContext {
 
     /** Runs {@code work} with only these spans open. Those of the calling thread don't apply. */
     public void run(Runnable work) {
-        Spans.enter(this, work);
+        ScopedValue.where(Spans.CURRENT, this).run(work);
     }
 
     /** Like {@link #run}, for work that returns a result or throws a checked exception. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return Spans.enter(this, work);
+        return ScopedValue.where(Spans.CURRENT, this).call(work);
     }
 
     /** Wraps {@code work} so that it opens these spans wherever it runs. Use it for executors and new threads. */
@@ -72,14 +73,13 @@ public final class SpanContext {
         }
         View outer = parent.view(filter);
         Span leaf = spans.getLast();
-        return switch (filter.judge(leaf, outer.opened())) {
-            case SpanVerdict.Hidden() -> outer;
-            case SpanVerdict.Shown(LevelFilter opens) -> {
-                List<Span> shown = new ArrayList<>(outer.shown);
-                shown.add(leaf);
-                yield new View(filter, outer.opened.max(opens), List.copyOf(shown));
-            }
-        };
+        Optional<LevelFilter> opens = filter.judge(leaf, outer.opened());
+        if (opens.isEmpty()) {
+            return outer;
+        }
+        List<Span> shown = new ArrayList<>(outer.shown);
+        shown.add(leaf);
+        return new View(filter, outer.opened.max(opens.get()), List.copyOf(shown));
     }
 
     /** The result of applying one filter to these spans. */

@@ -10,30 +10,22 @@ package com.gomomento.valkey.operator.logging;
  */
 public final class Spans {
 
-    private static final ScopedValue<SpanContext> CURRENT = ScopedValue.newInstance();
+    static final ScopedValue<SpanContext> CURRENT = ScopedValue.newInstance();
 
     private Spans() {}
 
     /** Runs {@code work} inside {@code span}. Spans that are already open stay open around it. */
     public static void in(Span span, Runnable work) {
-        enter(current().child(span), work);
+        current().child(span).run(work);
     }
 
     /** Like {@link #in}, for work that returns a result or throws a checked exception. */
     public static <R, X extends Throwable> R call(Span span, ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return enter(current().child(span), work);
+        return current().child(span).call(work);
     }
 
     /** The spans that are open on this thread. They can be passed to another thread. */
     public static SpanContext current() {
         return CURRENT.orElse(SpanContext.NONE);
-    }
-
-    static void enter(SpanContext context, Runnable work) {
-        ScopedValue.where(CURRENT, context).run(work);
-    }
-
-    static <R, X extends Throwable> R enter(SpanContext context, ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return ScopedValue.where(CURRENT, context).call(work);
     }
 }

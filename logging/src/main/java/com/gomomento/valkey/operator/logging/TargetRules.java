@@ -18,11 +18,7 @@ record TargetRules(List<Directive> byField, LevelFilter plain) {
     /** The level for an event with these fields. */
     LevelFilter level(Predicate<String> hasField) {
         for (Directive directive : byField) {
-            if (directive
-                    .field()
-                    .map(Directive.FieldMatch::name)
-                    .filter(hasField)
-                    .isPresent()) {
+            if (hasField.test(directive.field().orElseThrow().name())) {
                 return directive.level();
             }
         }

@@ -36,18 +36,20 @@ record OperatorConfig(
      *     values
      */
     static OperatorConfig parse(Map<String, String> data) {
-        String spread = data.getOrDefault(DEFAULT_ZONE_SPREAD, ZoneSpread.BEST_EFFORT.word());
+        return new OperatorConfig(
+                zoneSpread(data.getOrDefault(DEFAULT_ZONE_SPREAD, ZoneSpread.BEST_EFFORT.word())),
+                port(data.getOrDefault("metricsPort", "").strip()),
+                namespace(data.getOrDefault("watchNamespace", "").strip()),
+                Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty()),
+                transport(data.getOrDefault("transport", "").strip()));
+    }
+
+    private static ZoneSpread zoneSpread(String text) {
         return Stream.of(ZoneSpread.values())
-                .filter(value -> value.word().equals(spread))
+                .filter(value -> value.word().equals(text))
                 .findFirst()
-                .map(value -> new OperatorConfig(
-                        value,
-                        port(data.getOrDefault("metricsPort", "").strip()),
-                        namespace(data.getOrDefault("watchNamespace", "").strip()),
-                        Optional.of(data.getOrDefault("moverImage", "").strip()).filter(image -> !image.isEmpty()),
-                        transport(data.getOrDefault("transport", "").strip())))
                 .orElseThrow(() -> new IllegalArgumentException(DEFAULT_ZONE_SPREAD + " of ConfigMap " + CONFIG_MAP
-                        + " is '" + spread + "', allowed is bestEffort or required"));
+                        + " is '" + text + "', allowed is bestEffort or required"));
     }
 
     private static Transport transport(String text) {

@@ -25,8 +25,6 @@ public final class Main {
 
     private static final Duration LAST_WORD = Duration.ofMillis(200);
 
-    private static final String STOPPED = "the mover's pod was stopped before it had finished";
-
     private final Progress progress = new Progress(new PrintStream(System.out, true, StandardCharsets.UTF_8)::println);
     private volatile Optional<Path> resultFile = Optional.empty();
     private final Thread main = Thread.currentThread();
@@ -80,15 +78,10 @@ public final class Main {
             Optional.ofNullable(e.getCause()).ifPresent(cause -> System.err.println("caused by " + cause));
             end(e instanceof Refusal ? Outcome.REFUSED : Outcome.FAILED, Optional.ofNullable(e.getMessage()));
         } else if (e instanceof OutOfMemoryError) {
-            end(
-                    Outcome.FAILED,
-                    Optional.of("the mover ran out of memory; a single value is probably too large for it"));
+            endAsFailed("the mover ran out of memory; a single value is probably too large for it");
         } else {
             e.printStackTrace(System.err);
-            end(
-                    Outcome.FAILED,
-                    Optional.of("the mover has a bug (" + e.getClass().getName()
-                            + "); please report it with its pod's log"));
+            endAsFailed("the mover has a bug (" + e.getClass().getName() + "); please report it with its pod's log");
         }
     }
 
@@ -101,7 +94,11 @@ public final class Main {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        end(Outcome.FAILED, Optional.of(STOPPED));
+        endAsFailed("the mover's pod was stopped before it had finished");
+    }
+
+    private void endAsFailed(String message) {
+        end(Outcome.FAILED, Optional.of(message));
     }
 
     /** The first caller ends the process, so there is one final report. */

@@ -22,18 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Takes a backup: a snapshot of each shard in turn, and then the manifest. */
-public final class Backup {
+public record Backup(Task task, Progress progress) {
     /** After a store has failed, cleaning up is likely to fail too, and the user waits for the reason. */
     private static final Duration TIME_TO_CLEAN = Duration.ofSeconds(15);
-
-    private final Task task;
-    private final Progress progress;
-
-    /** Takes a task with a cluster, a store and a backup. */
-    public Backup(Task task, Progress progress) {
-        this.task = task;
-        this.progress = progress;
-    }
 
     /** Returns when the store has the whole backup. A run that fails removes what it wrote, as far as the store lets it. */
     public void run() {

@@ -6,14 +6,7 @@ import com.gomomento.valkey.operator.mover.task.Task;
 import java.util.Set;
 
 /** Deletes what the mover has written for one backup, and nothing else. It may run any number of times. */
-public final class Deletion {
-    private final Task task;
-
-    /** Takes a task with a store and a backup. */
-    public Deletion(Task task) {
-        this.task = task;
-    }
-
+public record Deletion(Task task) {
     /** Returns when nothing of the backup is left. */
     public void run() {
         try (Store store = Store.open(task.store())) {

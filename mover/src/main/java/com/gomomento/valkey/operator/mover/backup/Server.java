@@ -7,17 +7,13 @@ import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Endpoint;
 import com.gomomento.valkey.operator.mover.wire.Info;
-import com.gomomento.valkey.operator.mover.wire.Login;
 import com.gomomento.valkey.operator.mover.wire.Psync;
 import com.gomomento.valkey.operator.mover.wire.ServerError;
 import com.gomomento.valkey.operator.mover.wire.Snapshot;
-import com.gomomento.valkey.operator.mover.wire.Tls;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /** A connection to the very node that the task names. What goes wrong is a {@link Failure} that names its pod. */
 final class Server implements AutoCloseable {
@@ -36,14 +32,7 @@ final class Server implements AutoCloseable {
     static Server open(Cluster cluster, Cluster.Node node) {
         Server server;
         try {
-            Login login = Login.of(
-                    cluster.username(), Files.readString(cluster.passwordFile()).strip());
-            Optional<Tls> tls = cluster.tls()
-                    .map(files -> Tls.ofCluster(files.serverName(), files.caFile(), files.certFile(), files.keyFile()));
-            server = new Server(
-                    cluster.mode(),
-                    node,
-                    Connection.open(new Endpoint(node.ip(), node.port(), tls, Optional.of(login)), TIMEOUT));
+            server = new Server(cluster.mode(), node, Connection.open(Endpoint.of(cluster, node), TIMEOUT));
         } catch (IOException e) {
             throw new Failure("the mover can't log in to pod " + node.pod() + ": " + why(e), e);
         }

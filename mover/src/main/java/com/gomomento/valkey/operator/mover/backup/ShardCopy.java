@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.backup;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.store.Store;
@@ -19,7 +21,7 @@ import java.util.List;
  * Copies one shard's snapshot into the store. The snapshot has every write that the primary had at {@code takenAt}, and the primary
  * owns the same slots before and after the fork.
  */
-final class ShardCopy {
+record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brake, Progress progress) {
     private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(30);
     private static final int BLOCK = 512 * 1024;
     private static final List<String> NOT_DATA = List.of(
@@ -29,20 +31,6 @@ final class ShardCopy {
             "mem_replication_backlog",
             "mem_aof_buffer",
             "mem_cluster_links");
-
-    private final Cluster cluster;
-    private final Cluster.Shard shard;
-    private final SlotSet slots;
-    private final Brake brake;
-    private final Progress progress;
-
-    ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brake, Progress progress) {
-        this.cluster = cluster;
-        this.shard = shard;
-        this.slots = slots;
-        this.brake = brake;
-        this.progress = progress;
-    }
 
     Manifest.Shard into(Store store, String path, String file) {
         try (Server primary = Server.open(cluster, shard.primary());
@@ -129,12 +117,7 @@ final class ShardCopy {
                 throw new Failure("pod " + shard.source().pod() + " is more than " + TIME_TO_CATCH_UP.toSeconds()
                         + " s behind its primary; take backups when there are fewer writes");
             }
-            try {
-                Thread.sleep(5);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new Failure("the mover was stopped", e);
-            }
+            sleep(Duration.ofMillis(5));
         }
     }
 

@@ -60,12 +60,11 @@ final class AcrossSlots {
         try {
             switch (command.name()) {
                 case "RPOPLPUSH" -> moveElement(database, command, "RPOP", "LPUSH");
-                case "LMOVE" ->
-                    moveElement(
-                            database,
-                            command,
-                            command.keyword(3).equals("LEFT") ? "LPOP" : "RPOP",
-                            command.keyword(4).equals("LEFT") ? "LPUSH" : "RPUSH");
+                case "LMOVE" -> {
+                    String pop = command.keyword(3).equals("LEFT") ? "LPOP" : "RPOP";
+                    String push = command.keyword(4).equals("LEFT") ? "LPUSH" : "RPUSH";
+                    moveElement(database, command, pop, push);
+                }
                 case "RENAME", "RENAMENX" -> {
                     write(database, command.word(2), readExisting(database, command));
                     send(database, Command.of("UNLINK", command.word(1)));
@@ -75,7 +74,8 @@ final class AcrossSlots {
                 default -> inOneSlot(database, command, keys);
             }
         } catch (IOException e) {
-            throw missing(command, e);
+            throw new Failure(
+                    "the cluster lacks a key that the source had for " + command.name() + ", so it is not exact", e);
         }
     }
 
@@ -150,13 +150,12 @@ final class AcrossSlots {
 
     private Copy read(int database, byte[] key) throws IOException {
         Reply payload = call(database, Command.of("DUMP", key));
-        return payload instanceof Reply.Nil
-                ? new Copy(new byte[0], 0)
-                : new Copy(
-                        payload.bytes(),
-                        Math.max(
-                                0,
-                                call(database, Command.of("PEXPIRETIME", key)).number()));
+        if (payload instanceof Reply.Nil) {
+            return new Copy(new byte[0], 0);
+        }
+        byte[] bytes = payload.bytes();
+        long expiresAt = call(database, Command.of("PEXPIRETIME", key)).number();
+        return new Copy(bytes, Math.max(0, expiresAt));
     }
 
     private void write(int database, byte[] key, Copy copy) {
@@ -173,10 +172,5 @@ final class AcrossSlots {
 
     private void send(int database, Command command) {
         target.send(KeySlot.of(command.word(1)), database, command.words());
-    }
-
-    private static Failure missing(Command command, IOException e) {
-        return new Failure(
-                "the cluster lacks a key that the source had for " + command.name() + ", so it is not exact", e);
     }
 }

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.mover.imports;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.RespWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -22,14 +22,11 @@ final class Command {
 
     /** Makes a command of byte arrays and of other things as text. */
     static Command of(Object... words) {
-        return of(Arrays.asList(words));
+        return new Command(RespWriter.words(words));
     }
 
     static Command of(List<?> words) {
-        return new Command(words.stream()
-                .map(word ->
-                        word instanceof byte[] bytes ? bytes : word.toString().getBytes(UTF_8))
-                .toArray(byte[][]::new));
+        return of(words.toArray());
     }
 
     /** Returns the name in upper case. */

@@ -11,15 +11,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Knows the target's commands, and which of their words are keys. */
-final class CommandTable {
+record CommandTable(Map<String, CommandTable.Keys> commands) {
     /** As {@code COMMAND} gives it. A negative {@code last} counts from the end. */
     record Keys(int first, int last, int step, boolean movable) {}
-
-    private final Map<String, Keys> commands;
-
-    CommandTable(Map<String, Keys> commands) {
-        this.commands = commands;
-    }
 
     /** Reads the reply to {@code COMMAND}, which has those of modules too. */
     static CommandTable of(Reply reply) throws IOException {

@@ -1,5 +1,8 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Servers;
 import com.gomomento.valkey.operator.mover.sink.Target;
@@ -134,8 +137,8 @@ final class Destination implements AutoCloseable {
     /** Removes what an earlier try has left. */
     synchronized void empty() {
         leaveImportMode();
-        target.sendToAll(0, Command.of("FLUSHALL", "SYNC").words());
-        target.sendToAll(0, Command.of("FUNCTION", "FLUSH", "SYNC").words());
+        target.sendToAll(0, words("FLUSHALL", "SYNC"));
+        target.sendToAll(0, words("FUNCTION", "FLUSH", "SYNC"));
         target.await();
     }
 
@@ -159,7 +162,7 @@ final class Destination implements AutoCloseable {
     Target connect() {
         Target writer = Target.open(cluster);
         if (hasImportMode() && isFollowing()) {
-            writer.sendToAll(0, Command.of("CLIENT", "IMPORT-SOURCE", "ON").words());
+            writer.sendToAll(0, words("CLIENT", "IMPORT-SOURCE", "ON"));
         }
         return writer;
     }
@@ -210,7 +213,7 @@ final class Destination implements AutoCloseable {
                 if (deadline.hasPassed()) {
                     return false;
                 }
-                Workers.sleep(Duration.ofMillis(1));
+                sleep(Duration.ofMillis(1));
             }
         }
         return true;

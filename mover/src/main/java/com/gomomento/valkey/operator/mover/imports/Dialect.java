@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Turns commands into others with the same effect that every Valkey has, and that have one key. A source sends only commands that
@@ -55,7 +55,7 @@ final class Dialect {
         return Command.of(words);
     }
 
-    private static List<Command> each(int[] keys, Function<Integer, Command> part) {
-        return Arrays.stream(keys).boxed().map(part).toList();
+    private static List<Command> each(int[] keys, IntFunction<Command> part) {
+        return Arrays.stream(keys).mapToObj(part).toList();
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.wire.Info;
@@ -84,7 +86,7 @@ final class Following {
                 look();
                 nextLook = Deadline.in(BETWEEN_LOOKS);
             }
-            Workers.sleep(Run.TICK);
+            sleep(Run.TICK);
         }
     }
 
@@ -192,7 +194,7 @@ final class Following {
             if (deadline.hasPassed()) {
                 return false;
             }
-            Workers.sleep(Duration.ofMillis(1));
+            sleep(Duration.ofMillis(1));
         }
         workers.check();
         return true;

@@ -8,16 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Copies a running Redis or Valkey into a new cluster that is closed to clients, and cuts over when the user asks for it. */
-public final class Import {
-    private final Task task;
-    private final Progress progress;
-
-    /** Takes a task whose action is {@code import}. */
-    public Import(Task task, Progress progress) {
-        this.task = task;
-        this.progress = progress;
-    }
-
+public record Import(Task task, Progress progress) {
     /**
      * Returns once the cluster has all of the source's data, and writes on the source are paused if it allows that.
      *

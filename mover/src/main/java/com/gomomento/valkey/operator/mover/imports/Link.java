@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.wire.Connection;
@@ -78,7 +80,7 @@ final class Link implements AutoCloseable {
         workers.start("acknowledge " + shard, () -> {
             while (!closed) {
                 acknowledge();
-                Workers.sleep(BETWEEN_ACKS);
+                sleep(BETWEEN_ACKS);
             }
         });
     }
@@ -150,9 +152,7 @@ final class Link implements AutoCloseable {
     private void receiveWrites(byte[] buffer) {
         RespReader reader = connection.reader();
         try {
-            for (int count = reader.read(buffer, 0, buffer.length);
-                    count >= 0;
-                    count = reader.read(buffer, 0, buffer.length)) {
+            for (int count; (count = reader.read(buffer, 0, buffer.length)) >= 0; ) {
                 stream.append(buffer, count);
             }
         } catch (IOException e) {
@@ -163,7 +163,7 @@ final class Link implements AutoCloseable {
     private void resume() {
         Deadline deadline = Deadline.in(LONGEST_BREAK);
         while (!closed) {
-            Workers.sleep(BETWEEN_TRIES);
+            sleep(BETWEEN_TRIES);
             try {
                 connection = shard.connect(SILENCE);
                 long offset = firstOffset() + stream.written();

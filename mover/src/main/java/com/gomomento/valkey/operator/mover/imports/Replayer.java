@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
@@ -142,7 +144,7 @@ final class Replayer {
             case "LOAD" -> load(target, command.word(command.size() - 1));
             case "RESTORE" -> {
                 if (command.keyword(3).equals("FLUSH")) {
-                    target.sendToAll(0, Command.of("FUNCTION", "FLUSH").words());
+                    target.sendToAll(0, words("FUNCTION", "FLUSH"));
                 }
                 Entry.Function.ofDump(command.word(2)).forEach(library -> load(target, library.code()));
             }
@@ -160,17 +162,17 @@ final class Replayer {
 
     /** Loads a library of functions into each primary. */
     static void load(Target target, byte[] code) {
-        target.sendToAll(0, Command.of("FUNCTION", "LOAD", "REPLACE", code).words());
+        target.sendToAll(0, words("FUNCTION", "LOAD", "REPLACE", code));
     }
 
     private void flushAll() throws IOException {
         if (shard.isAlone()) {
-            target.sendToAll(0, Command.of("FLUSHALL", "SYNC").words());
+            target.sendToAll(0, words("FLUSHALL", "SYNC"));
             return;
         }
         Set<Integer> databases = new TreeSet<>();
         for (int slot : oneSlotOfEachPrimary(shard.slots())) {
-            Reply keyspace = target.call(slot, 0, Command.of("INFO", "keyspace").words());
+            Reply keyspace = target.call(slot, 0, words("INFO", "keyspace"));
             databases.addAll(Info.parse(keyspace.text()).keysByDatabase().keySet());
         }
         for (int each : databases) {
@@ -183,22 +185,18 @@ final class Replayer {
             return;
         }
         if (shard.isAlone()) {
-            target.sendToAll(flushed, Command.of("FLUSHDB", "SYNC").words());
+            target.sendToAll(flushed, words("FLUSHDB", "SYNC"));
             return;
         }
         for (int slot : oneSlotOfEachPrimary(shard.slots())) {
             String cursor = "0";
             do {
-                List<Reply> step = target.call(
-                                slot,
-                                flushed,
-                                Command.of("SCAN", cursor, "COUNT", SCAN_STEP).words())
+                List<Reply> step = target.call(slot, flushed, words("SCAN", cursor, "COUNT", SCAN_STEP))
                         .items();
                 for (Reply key : step.get(1).items()) {
                     int own = KeySlot.of(key.bytes());
                     if (shard.slots().contains(own)) {
-                        target.send(
-                                own, flushed, Command.of("UNLINK", key.bytes()).words());
+                        target.send(own, flushed, words("UNLINK", key.bytes()));
                     }
                 }
                 cursor = step.getFirst().text();

@@ -18,22 +18,12 @@ import java.util.List;
 import java.util.Set;
 
 /** Copies the keys and functions of one of the source's primaries with commands that every client may send. */
-final class Scanner {
+record Scanner(SourceShard shard, Progress progress, Warnings warnings) {
     /** The source holds the values of one step in its memory until they are read. */
     private static final String STEP = "200";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final byte[] DUMP = "DUMP".getBytes(UTF_8);
-
-    private final SourceShard shard;
-    private final Progress progress;
-    private final Warnings warnings;
-
-    Scanner(SourceShard shard, Progress progress, Warnings warnings) {
-        this.shard = shard;
-        this.progress = progress;
-        this.warnings = warnings;
-    }
 
     void run(Destination destination, Set<Integer> databases) {
         try (Target target = destination.connect();

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import java.time.Duration;
@@ -116,7 +118,7 @@ final class Scanning {
                 meanwhile.run();
                 next = Deadline.in(BETWEEN_CHECKS);
             }
-            Workers.sleep(Run.TICK);
+            sleep(Run.TICK);
         }
     }
 }

@@ -37,7 +37,7 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** The way into the source's servers: address, TLS and password, and what to tell the user if one of them is wrong. */
 final class SourceAccess {
-    private static final int DEFAULT_PORT = 6379;
+    private static final String DEFAULT_PORT = "6379";
     private static final String FIELD = "spec.bootstrap.import";
     private static final Pattern ADDRESS = Pattern.compile(
             "(?:(?:redis|valkey)(?<tls>s)?://)?(?:\\[(?<ip>[0-9a-fA-F:.]+)]|(?<host>[\\w.-]+))(?::(?<port>\\d{1,5}))?(?:/0?)?");
@@ -49,11 +49,9 @@ final class SourceAccess {
     SourceAccess(Source source) {
         this.source = source;
         Matcher address = ADDRESS.matcher(source.address().strip());
-        int port = !address.matches()
-                ? 0
-                : Optional.ofNullable(address.group("port"))
-                        .map(Integer::parseInt)
-                        .orElse(DEFAULT_PORT);
+        int port = address.matches()
+                ? Integer.parseInt(Objects.requireNonNullElse(address.group("port"), DEFAULT_PORT))
+                : 0;
         if (port < 1 || port > 0xffff) {
             // The address is not quoted, because it may hold a password.
             throw new Refusal(FIELD + ".address must be host:port, or a redis:// or rediss:// URL without a password"
@@ -146,21 +144,20 @@ final class SourceAccess {
 
     private Optional<Login> login() {
         return source.credentialsDir().map(folder -> {
-            Path username = folder.resolve("username");
-            return new Login(
-                    Files.exists(username)
-                            ? Optional.of(read(username, "username", source.credentialsSecret())
-                                            .strip())
-                                    .filter(name -> !name.isEmpty())
-                            : Optional.empty(),
-                    // A Secret that was made from a file or with echo ends in a line feed.
-                    read(folder.resolve("password"), "password", source.credentialsSecret())
-                            .replaceFirst("\r?\n\\z", ""));
+            Path usernameFile = folder.resolve("username");
+            Optional<String> secret = source.credentialsSecret();
+            String username = Files.exists(usernameFile)
+                    ? read(usernameFile, "username", secret).strip()
+                    : "";
+            // A Secret that was made from a file or with echo ends in a line feed.
+            String password =
+                    read(folder.resolve("password"), "password", secret).replaceFirst("\r?\n\\z", "");
+            return new Login(username.isEmpty() ? Optional.empty() : Optional.of(username), password);
         });
     }
 
     private Optional<Tls> tls(String name) {
-        return context.map(ssl -> (plain, host) -> {
+        return context.map(ssl -> plain -> {
             SSLSocket socket = (SSLSocket) ssl.getSocketFactory().createSocket(plain, name, plain.getPort(), true);
             SSLParameters parameters = socket.getSSLParameters();
             parameters.setEndpointIdentificationAlgorithm("HTTPS");

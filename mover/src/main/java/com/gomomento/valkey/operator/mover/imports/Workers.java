@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.mover.imports;
 
-import com.gomomento.valkey.operator.mover.task.Failure;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,14 +58,5 @@ final class Workers {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
         return answers.stream().map(CompletableFuture::join).toList();
-    }
-
-    static void sleep(Duration time) {
-        try {
-            Thread.sleep(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("the mover was stopped", e);
-        }
     }
 }

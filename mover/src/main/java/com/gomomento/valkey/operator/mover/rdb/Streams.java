@@ -8,19 +8,11 @@ import java.util.Arrays;
  * Copies a stream. Redis 8 adds two things that Valkey lacks. Its memory of idempotent producers is left out. Entries that {@code XNACK}
  * has released are pending without a consumer, so they get one: they stay pending, and {@code XAUTOCLAIM} finds them at once.
  */
-final class Streams {
+record Streams(Input in, Payload payload) {
 
     private static final byte[] HEIR = "released-by-xnack".getBytes(StandardCharsets.US_ASCII);
     private static final int ID_BYTES = 16;
     private static final int MILLIS_BYTES = 8;
-
-    private final Input in;
-    private final Payload payload;
-
-    Streams(Input in, Payload payload) {
-        this.in = in;
-        this.payload = payload;
-    }
 
     /** Returns the bytes of the entries. */
     long copy(int type) throws IOException {

@@ -89,9 +89,9 @@ final class Check {
                 read(part, new FileCheck(part, target, copyEnds), target.largestValue());
             }
             // Only now, so that the message has the whole need.
-            target.primaries()
-                    .forEach(primary ->
-                            needs.requireRoomIn(primary, refill ? 0 : Needs.evictablePercent(parts, primary)));
+            for (Primary primary : target.primaries()) {
+                needs.requireRoomIn(primary, refill ? 0 : Needs.evictablePercent(parts, primary));
+            }
         }
         return new Findings(
                 Map.copyOf(checksums),
@@ -111,11 +111,8 @@ final class Check {
                 if (e.reason() != RdbException.Reason.UNSUPPORTED) {
                     throw part.damaged(e.getMessage());
                 }
-                throw unlessDamaged(
-                        part,
-                        reader,
-                        new Refusal(part.location() + " " + e.getMessage()
-                                + "; remove it from the source, and save the data again"));
+                String remedy = "; remove it from the source, and save the data again";
+                throw unlessDamaged(part, reader, new Refusal(part.location() + " " + e.getMessage() + remedy));
             } catch (Refusal e) {
                 throw unlessDamaged(part, reader, e);
             }

@@ -1,5 +1,8 @@
 package com.gomomento.valkey.operator.mover.restore;
 
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
@@ -13,9 +16,7 @@ import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 
 /** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
@@ -84,26 +85,17 @@ final class Copy implements Scan.Visitor {
                 freeing |= Info.parse(memory.text()).number("lazyfree_pending_objects") > 0;
             }
             if (freeing) {
-                pause(start);
+                if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
+                    throw new Failure("the servers have not freed the keys of an earlier attempt in time");
+                }
+                sleep(Duration.ofMillis(20));
             }
         }
     }
 
-    private static void pause(long start) {
-        if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
-            throw new Failure("the servers have not freed the keys of an earlier attempt in time");
-        }
-        try {
-            Thread.sleep(20);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("the mover was stopped", e);
-        }
-    }
-
     private void load(Entry.Function library) {
-        byte[][] command = refill ? words("FUNCTION", "LOAD", "") : words("FUNCTION", "LOAD", "REPLACE", "");
-        command[command.length - 1] = library.code();
+        byte[] code = library.code();
+        byte[][] command = refill ? words("FUNCTION", "LOAD", code) : words("FUNCTION", "LOAD", "REPLACE", code);
         for (Reply reply : target.askAll(command)) {
             if (reply instanceof Reply.Rejected(String line) && !(refill && line.endsWith("already exists"))) {
                 String message = "the servers rejected the function library " + library.library() + ": "
@@ -170,11 +162,5 @@ final class Copy implements Scan.Visitor {
             throw new Failure("the servers hold " + found + " of the " + expected
                     + " restored keys without a TTL, so somebody else has deleted keys");
         }
-    }
-
-    private static byte[][] words(String... words) {
-        return Arrays.stream(words)
-                .map(word -> word.getBytes(StandardCharsets.US_ASCII))
-                .toArray(byte[][]::new);
     }
 }

@@ -12,20 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Restores a backup or plain RDB files into a new cluster, or refills some slots of a running one. It can be run again at any point. */
-public final class Restore {
+public record Restore(Task task, Progress progress) {
 
     /** A key that expired before this has expired by any server's clock. */
     private static final long LONG_AGO =
             System.currentTimeMillis() - Duration.ofHours(1).toMillis();
-
-    private final Task task;
-    private final Progress progress;
-
-    /** Prepares nothing yet. */
-    public Restore(Task task, Progress progress) {
-        this.task = task;
-        this.progress = progress;
-    }
 
     /** Returns when the primaries and their replicas have all the data. Otherwise it throws a failure or a refusal. */
     public void run() {

@@ -22,7 +22,7 @@ final class Scan {
         default void other(Entry entry) {}
 
         /** Is called after each few hundred kilobytes, and at the end. */
-        default void step() {}
+        void step();
     }
 
     private Scan() {}

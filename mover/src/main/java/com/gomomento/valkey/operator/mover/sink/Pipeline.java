@@ -158,11 +158,7 @@ final class Pipeline implements AutoCloseable {
     }
 
     Reply ask(String... words) {
-        byte[][] encoded = new byte[words.length][];
-        for (int i = 0; i < words.length; i++) {
-            encoded[i] = ascii(words[i]);
-        }
-        return ask(encoded);
+        return ask(RespWriter.words((Object[]) words));
     }
 
     private void written(Sent sent, long bytes) {
@@ -281,7 +277,7 @@ final class Pipeline implements AutoCloseable {
         fail(new Failure("the mover has closed its connection to pod " + primary.pod()));
     }
 
-    static byte[] ascii(String word) {
+    private static byte[] ascii(String word) {
         return word.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -46,21 +46,20 @@ sealed interface Sent {
         if (code.equals("OOM")) {
             return primary.tooSmall("ran out of memory");
         }
-        String command = switch (this) {
-            case Restore _ -> "RESTORE";
+        String what = switch (this) {
+            case Restore(Entry.Key key) -> "the key " + Names.quote(key.name());
             case Write(byte[] name) -> new String(name, StandardCharsets.UTF_8).toUpperCase(Locale.ROOT);
             case Question _ -> "a command";
         };
-        String what = this instanceof Restore(Entry.Key key) ? "the key " + Names.quote(key.name()) : command;
         String message = "pod " + primary.pod() + " rejected " + what + ": " + Servers.sentence(line);
         if (PASSING.contains(code)) {
             return new Failure(message);
         }
         if (this instanceof Restore(Entry.Key key) && key.value().module().isPresent()) {
-            message = "the key " + Names.quote(key.name()) + " has the type "
+            message = what + " has the type "
                     + key.value().module().get()
                     + " of a module, which the servers can't read; use an image that loads this module";
         }
-        return new CommandRefused(message, command, line);
+        return new CommandRefused(message);
     }
 }

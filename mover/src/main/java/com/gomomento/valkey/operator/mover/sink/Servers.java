@@ -7,12 +7,9 @@ import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Endpoint;
 import com.gomomento.valkey.operator.mover.wire.Info;
-import com.gomomento.valkey.operator.mover.wire.Login;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import com.gomomento.valkey.operator.mover.wire.ServerError;
-import com.gomomento.valkey.operator.mover.wire.Tls;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -53,11 +50,7 @@ public final class Servers {
 
     private static Connection connect(Cluster cluster, Cluster.Node node) {
         try {
-            Login login = Login.of(
-                    cluster.username(), Files.readString(cluster.passwordFile()).strip());
-            Optional<Tls> tls = cluster.tls()
-                    .map(files -> Tls.ofCluster(files.serverName(), files.caFile(), files.certFile(), files.keyFile()));
-            return Connection.open(new Endpoint(node.ip(), node.port(), tls, Optional.of(login)), TIMEOUT);
+            return Connection.open(Endpoint.of(cluster, node), TIMEOUT);
         } catch (IOException e) {
             throw new Failure("the mover can't log in to pod " + node.pod() + ": " + why(e), e);
         }

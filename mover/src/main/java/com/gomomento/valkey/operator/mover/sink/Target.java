@@ -120,15 +120,9 @@ public final class Target implements AutoCloseable {
         return watches.stream().mapToLong(Watch::evicted).sum();
     }
 
-    /** Throws a {@link Refusal} if the key's primary lacks its database, or can't hold its type or its size. Nothing is sent. */
-    public void admit(Entry.Key key) {
-        Primary primary = primaryOf(KeySlot.of(key.name()));
-        primary.requireDatabase(key.database());
-        primary.requireRoomFor(key);
-    }
-
     /**
-     * Admits a key and sends it, even if its TTL has passed. The reader may go on afterwards. It sometimes waits for the replicas.
+     * Sends a key, even if its TTL has passed. Throws a {@link Refusal} if the key's primary lacks its database, or can't hold its type or
+     * its size. The caller may read the next entry afterwards. The call sometimes waits for the replicas.
      *
      * @param replace false leaves an existing key as it is, and counts it in {@link #takenKeys}
      */

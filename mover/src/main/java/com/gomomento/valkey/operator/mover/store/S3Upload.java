@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 
 /** Sends parts while the next one fills. A part stays in memory until the store has it, so that the SDK can send it again. */
 final class S3Upload implements Store.Upload {
@@ -101,22 +102,19 @@ final class S3Upload implements Store.Upload {
         String id = uploadId;
         RequestBody body = body();
         sending.add(new Sending(
-                buffer,
-                threads.submit(() -> store.call(
-                        "written",
-                        path,
-                        () -> CompletedPart.builder()
-                                .partNumber(number)
-                                .eTag(store.client()
-                                        .uploadPart(
-                                                part -> part.bucket(store.bucket())
-                                                        .key(store.key(path))
-                                                        .uploadId(id)
-                                                        .partNumber(number),
-                                                body)
-                                        .eTag())
-                                .build()))));
+                buffer, threads.submit(() -> store.call("written", path, () -> uploadPart(id, number, body)))));
         filled = 0;
+    }
+
+    private CompletedPart uploadPart(String id, int number, RequestBody body) {
+        UploadPartResponse response = store.client()
+                .uploadPart(
+                        part -> part.bucket(store.bucket())
+                                .key(store.key(path))
+                                .uploadId(id)
+                                .partNumber(number),
+                        body);
+        return CompletedPart.builder().partNumber(number).eTag(response.eTag()).build();
     }
 
     /** Not the SDK's body of bytes, which copies them. */

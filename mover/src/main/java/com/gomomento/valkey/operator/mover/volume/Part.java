@@ -22,13 +22,8 @@ record Part(Path path, String name, long bytes, Instant changedAt) {
                 BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
                 if (file.isRegularFile()) {
                     String name = path.getFileName().toString();
-                    parts.put(
-                            name,
-                            new Part(
-                                    path,
-                                    name,
-                                    file.size(),
-                                    file.lastModifiedTime().toInstant()));
+                    Instant changedAt = file.lastModifiedTime().toInstant();
+                    parts.put(name, new Part(path, name, file.size(), changedAt));
                 }
             }
         }

@@ -83,10 +83,8 @@ public final class VolumeMain {
                         + " can't be read, so let nothing but the operator set it");
             }
             if (arguments.length == 7) {
-                UsersForLoad.write(
-                        Path.of(arguments[5]),
-                        Path.of(arguments[6]),
-                        start.get().closed());
+                boolean closed = start.get().closed();
+                UsersForLoad.write(Path.of(arguments[5]), Path.of(arguments[6]), closed);
             }
             Preparation.run(Path.of(arguments[1]), start.get(), mode);
             return "";

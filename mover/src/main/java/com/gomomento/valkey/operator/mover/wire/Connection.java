@@ -12,14 +12,12 @@ import java.time.Duration;
 public final class Connection implements AutoCloseable {
     private static final Duration LONGEST_CONNECT = Duration.ofSeconds(10);
 
-    private final Endpoint endpoint;
     private final Socket socket;
     private final TimedOutput output;
     private final RespReader reader;
     private final RespWriter writer;
 
-    private Connection(Endpoint endpoint, Socket plain, Socket socket, Duration timeout) throws IOException {
-        this.endpoint = endpoint;
+    private Connection(Socket plain, Socket socket, Duration timeout) throws IOException {
         this.socket = socket;
         this.reader = new RespReader(socket.getInputStream());
         this.output = new TimedOutput(plain, socket.getOutputStream(), timeout.toNanos());
@@ -42,8 +40,8 @@ public final class Connection implements AutoCloseable {
             plain.connect(
                     new InetSocketAddress(endpoint.host(), endpoint.port()),
                     Math.min(millis(timeout), millis(LONGEST_CONNECT)));
-            Socket socket = endpoint.tls().isPresent() ? endpoint.tls().get().secure(plain, endpoint.host()) : plain;
-            connection = new Connection(endpoint, plain, socket, timeout);
+            Socket socket = endpoint.tls().isPresent() ? endpoint.tls().get().secure(plain) : plain;
+            connection = new Connection(plain, socket, timeout);
         } catch (IOException | RuntimeException e) {
             plain.close();
             throw e;
@@ -67,11 +65,6 @@ public final class Connection implements AutoCloseable {
             // A server that doesn't know a command quotes its first arguments.
             throw new ServerError(line.contains("unknown command") ? "ERR unknown command 'AUTH'" : line);
         }
-    }
-
-    /** Returns whom this connection is with. */
-    public Endpoint endpoint() {
-        return endpoint;
     }
 
     /** Changes how long one read or write may make no progress. */

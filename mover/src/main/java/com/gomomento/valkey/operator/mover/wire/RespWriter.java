@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 
 /** Writes commands through a buffer, which is sent when it is full and by {@link #flush}. For one thread at a time. */
 public final class RespWriter {
@@ -18,6 +19,14 @@ public final class RespWriter {
         this.out = out;
     }
 
+    /** Encodes the words of a command. A byte array stays as it is, and any other value becomes its text in UTF-8. */
+    public static byte[][] words(Object... words) {
+        return Arrays.stream(words)
+                .map(word ->
+                        word instanceof byte[] bytes ? bytes : word.toString().getBytes(UTF_8))
+                .toArray(byte[][]::new);
+    }
+
     /** Begins a command of so many words, its name included. */
     public RespWriter begin(int words) throws IOException {
         return header('*', words);
@@ -30,12 +39,7 @@ public final class RespWriter {
 
     /** Adds a word. */
     public RespWriter word(byte[] word) throws IOException {
-        return word(word, 0, word.length);
-    }
-
-    /** Adds a part of an array as a word. */
-    public RespWriter word(byte[] bytes, int offset, int length) throws IOException {
-        return beginWord(length).raw(bytes, offset, length).endWord();
+        return beginWord(word.length).raw(word, 0, word.length).endWord();
     }
 
     /** Begins a word whose bytes follow in pieces, by {@link #raw}. */

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Does the task in the file that its argument names. It ends with 0 if the task is completed, and else with 1. */
 public final class Main {
-    /** The kubelet waits 10 seconds. */
+    /** The kubelet kills the process 10 seconds after SIGTERM. */
     private static final Duration TIME_TO_STOP = Duration.ofSeconds(8);
 
     private static final Duration LAST_WORD = Duration.ofMillis(200);
@@ -32,7 +32,7 @@ public final class Main {
 
     private Main() {}
 
-    /** Takes the task's file. */
+    /** Runs the task. The only argument is the path of the task's file. */
     public static void main(String[] arguments) {
         silenceLibraries();
         new Main().run(arguments);
@@ -71,7 +71,7 @@ public final class Main {
 
     private void fail(Throwable e) {
         if (stopping) {
-            // What the task throws now is a result of stopping it, and the report comes when that is over.
+            // The exception is a result of stopping the task. The shutdown hook writes the final report.
             return;
         }
         if (e instanceof Failure || e instanceof Refusal) {
@@ -89,7 +89,7 @@ public final class Main {
         stopping = true;
         try {
             Thread.ofPlatform().daemon().start(progress::stop).join(TIME_TO_STOP);
-            // A task that was all but done gets to say so.
+            // A task that has almost finished can still report its own outcome.
             main.join(LAST_WORD);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

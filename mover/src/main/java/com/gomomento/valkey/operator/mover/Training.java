@@ -30,19 +30,19 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * The run from which the image's build makes the mover's AOT cache. It uses both kinds of store as a backup and a restore do, and needs
- * nothing outside its process but a temporary folder. What it leaves out is only loaded more slowly.
+ * The training run from which the image's build makes the mover's AOT cache. It uses both kinds of store as a backup and a restore do, and needs
+ * nothing outside its process but a temporary folder. Classes that it leaves out are only loaded more slowly.
  */
 public final class Training {
     private static final String FOLDER = "training";
     private static final String FILE = FOLDER + "/shard.rdb";
 
-    /** Of 100 bytes each, which is more than one part of an upload. */
+    /** Each value has 100 bytes, so the file is larger than one part of an upload. */
     private static final int KEYS = 100_000;
 
     private Training() {}
 
-    /** Takes no arguments. */
+    /** Runs the training. It takes no arguments. */
     public static void main(String[] arguments) throws IOException, URISyntaxException, ClassNotFoundException {
         Main.silenceLibraries();
         useStores(Files.createTempDirectory("training"));
@@ -122,7 +122,7 @@ public final class Training {
         return new Manifest(FOLDER, FOLDER, FOLDER, Cluster.Mode.CLUSTER, now, List.of(shard));
     }
 
-    /** Says as little as the SDK accepts. It pays no heed to the name of a document's root, so one serves for all requests. */
+    /** Sends the smallest answer that the SDK accepts. The SDK ignores the name of the XML root, so one document serves all requests. */
     private static void answer(HttpExchange exchange, byte[] rdb) throws IOException {
         try (exchange) {
             exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
@@ -148,7 +148,7 @@ public final class Training {
         exchange.getResponseBody().write(body);
     }
 
-    /** Those that talk to servers can't run here. */
+    /** Loads all of the mover's classes, because the classes that talk to servers can't run here. */
     private static void loadOwnClasses() throws IOException, URISyntaxException, ClassNotFoundException {
         Path own = Path.of(Training.class
                 .getProtectionDomain()

@@ -21,7 +21,7 @@ final class CatchUp {
 
     private CatchUp() {}
 
-    /** Waits for so long, and returns the reason if it ends earlier. */
+    /** Waits for at most the given time. Returns the reason if the wait ends earlier. */
     interface Wait {
         Optional<String> atMost(Duration time) throws InterruptedException;
     }

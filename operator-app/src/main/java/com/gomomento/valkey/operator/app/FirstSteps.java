@@ -16,7 +16,7 @@ final class FirstSteps {
     private static final int AT_ONCE = 8;
     private static final int CROWD = 50;
 
-    /** A step that takes longer waits for a silent server, and uses no processor. */
+    /** The longest turn. A step that takes longer is waiting for a silent server, and uses no processor. */
     private static final Duration LONGEST = Duration.ofMillis(250);
 
     /** A dead Kubernetes node breaks hundreds of clusters. Their steps must not leave all others without a fast failover. */
@@ -29,19 +29,19 @@ final class FirstSteps {
     private int repairing;
     private int failovers;
 
-    /** Runs a start when its turn comes. What it returns completes when that turn has ended. */
+    /** Queues the start of a cluster. The future that {@code start} returns completes when its turn has ended. */
     synchronized void add(Supplier<CompletableFuture<Void>> start) {
         firstTurns.add(start);
         next();
     }
 
-    /** Gives a second turn to a cluster whose first has only protected it. If it is well, it comes after all others. */
+    /** Queues a second turn for a cluster whose first turn only protected its primaries. A healthy cluster comes after all others. */
     synchronized void addProtected(Supplier<CompletableFuture<Void>> start, boolean well) {
         (well ? others : repairs).add(start);
         next();
     }
 
-    /** Lets a start that still waits come next, because something has happened to its cluster. */
+    /** Moves a waiting start to the front, because something has happened to its cluster. */
     synchronized void hurry(Supplier<CompletableFuture<Void>> start) {
         if (firstTurns.contains(start)) {
             firstTurns.addFirst(start);
@@ -50,7 +50,7 @@ final class FirstSteps {
         }
     }
 
-    /** True if so many wait that the last of them would be without a fast failover for long. */
+    /** True if so many clusters wait that the last of them would be without a fast failover for long. */
     synchronized boolean isCrowded() {
         return waiting() > CROWD;
     }
@@ -60,8 +60,9 @@ final class FirstSteps {
     }
 
     /**
-     * Runs a failover, and meanwhile only one start at a time. More would fill the processors, and the failover's evidence would be too old
-     * each time that it is complete. One goes on, so that a server that keeps ending connections can't hold up other clusters for ever.
+     * Runs a failover, and meanwhile allows only one start at a time. More starts would fill the processors, and the failover's evidence would
+     * be too old each time that it is complete. One start goes on, so that a server that keeps ending connections can't hold up other clusters
+     * for ever.
      */
     void giveWayTo(Runnable failover) {
         countFailovers(1);
@@ -77,7 +78,7 @@ final class FirstSteps {
         next();
     }
 
-    /** Forgets all that wait. */
+    /** Drops all waiting starts. */
     synchronized void clear() {
         firstTurns.clear();
         repairs.clear();

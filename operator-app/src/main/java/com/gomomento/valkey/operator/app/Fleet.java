@@ -90,7 +90,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** Lets a cluster that was only protected wait for its first step: behind all others, unless something is wrong or has changed. */
+    /** Queues the first step of a cluster that was only protected. It comes last, unless the cluster is unhealthy or has changed. */
     private synchronized void startLater(Runner runner, boolean well) {
         if (!closed) {
             starts.addProtected(runner.start, well);
@@ -217,7 +217,7 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** Runs what follows the end of a connection to a primary in the cluster's span, so that its log lines have the namespace. */
+    /** Runs the reaction to a primary's closed connection in the cluster's span, so that its log lines have the namespace. */
     static void onHangUp(ClusterKey key, Runnable work) {
         Spans.in(span(key, "connection to primary ended"), work);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 final class HeapTrimmer implements Runnable {
 
     private static final Duration EVERY = Duration.ofSeconds(2);
-    /** What is left of the heap without any cluster. It stays as it is, so it needs no room for garbage. */
+    /** The heap that is in use without any cluster. It does not change, so it needs no room for garbage. */
     private static final long BASE_BYTES = 10 << 20;
 
     /** The smallest young generation is part of this. */

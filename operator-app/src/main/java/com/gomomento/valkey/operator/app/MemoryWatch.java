@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns before the operator outgrows its memory: by the objects that it keeps, or by what its heap holds after a full collection. */
+/** Warns before the operator runs out of memory. It watches the budget for kept objects, and the heap in use after a full collection. */
 final class MemoryWatch {
 
     /** New clusters are halted from 0.75 of the budget on. */
@@ -24,7 +24,7 @@ final class MemoryWatch {
     private final DoubleSupplier heap;
     private Instant warnedAt = Instant.MIN;
 
-    /** Each supplier tells a share from 0 to 1. */
+    /** Each supplier returns the used share, from 0 to 1. */
     MemoryWatch(DoubleSupplier budget, DoubleSupplier heap) {
         this.budget = budget;
         this.heap = heap;
@@ -45,7 +45,7 @@ final class MemoryWatch {
         return Math.max(budget.getAsDouble(), heap.getAsDouble());
     }
 
-    /** Warns if that is due, and returns whether it has. */
+    /** Logs the warning if it is due, and returns true if it did. */
     boolean check(Instant now) {
         double used = used();
         if (used < WARN_FROM || now.isBefore(warnedAt.plus(REPEAT))) {

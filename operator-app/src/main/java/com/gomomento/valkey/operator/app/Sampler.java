@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Runs the {@link LoadLoop} of one cluster by the clock, until its thread is interrupted. */
 record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
 
-    /** Rates need two samples. The second is the first that is written, and comes this long after the first. */
+    /** Rates need two samples. So the second sample is the first that is published, and it follows after this shorter interval. */
     private static final Duration FIRST_INTERVAL = LoadLoop.EVERY.dividedBy(2);
 
     /** Multiples of the golden ratio spread evenly over an interval, however many there are. */

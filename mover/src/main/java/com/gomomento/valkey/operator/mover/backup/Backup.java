@@ -106,7 +106,7 @@ public record Backup(Task task, Progress progress) {
         return slots;
     }
 
-    /** What is suppressed is an upload that could not be closed. */
+    /** True if a write may still reach the store. A suppressed exception comes from an upload that could not be closed. */
     private static boolean isInDoubt(Throwable e) {
         return (e instanceof StoreFailure failure && failure.perhapsApplied()) || e.getSuppressed().length > 0;
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Lets another thread end the copying at once, whether that waits for a server or for the store. */
+/** Lets another thread cancel the copy at once, whether the copy waits for a server or for the store. */
 final class Brake implements AutoCloseable {
     private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
 
@@ -16,7 +16,7 @@ final class Brake implements AutoCloseable {
     private Optional<Failure> reason = Optional.empty();
     private boolean released;
 
-    /** Names the connection to close, which ends the server's fork. */
+    /** Registers the connection to close on cancellation, which ends the server's fork. Throws if the copy is already cancelled. */
     synchronized void guard(Server server) {
         source = Optional.of(server);
         if (reason.isPresent()) {
@@ -32,7 +32,7 @@ final class Brake implements AutoCloseable {
         }
     }
 
-    /** Returns why it was pulled. From now on pulling does nothing, so that finishing and cleaning are not cut short. */
+    /** Returns why the copy was cancelled, if it was. Later cancellations do nothing, so that finishing and cleaning are not cut short. */
     synchronized Optional<Failure> release() {
         released = true;
         Thread.interrupted();

@@ -67,7 +67,7 @@ final class Folder {
         return store.location(name);
     }
 
-    /** Returns this backup's manifest. Another backup's is a refusal. */
+    /** Returns this backup's manifest. Throws a {@link Refusal} if the folder holds the manifest of another backup. */
     Optional<Manifest> manifest() {
         Optional<Manifest> manifest = Manifest.read(store, name);
         if (manifest.isPresent() && !manifest.get().id().equals(id)) {
@@ -77,7 +77,7 @@ final class Folder {
         return manifest;
     }
 
-    /** Returns false if there was a manifest. */
+    /** Writes the manifest. Returns false if the folder already had one. */
     boolean publish(String run, Manifest manifest) {
         return store.create(Manifest.path(name), manifest.toJson(), path(file(run, DRAFT)));
     }
@@ -128,7 +128,7 @@ final class Folder {
         return runs;
     }
 
-    /** Ends the other runs, and removes their files. Those of a run that may still write the manifest stay. */
+    /** Ends the other runs, and removes their files. The files of a run that may still write the manifest stay. */
     void clearOthers(String run) {
         for (String other : runs()) {
             if (!other.equals(run)) {
@@ -151,7 +151,7 @@ final class Folder {
         remove(run, _ -> true);
     }
 
-    /** Uploads go first, since one could become a file. */
+    /** Aborts the uploads first, because an upload could still become a file. */
     private void remove(String run, Predicate<String> which) {
         Predicate<String> chosen = own.asMatchPredicate().and(which);
         store.unfinished(name, file(run, "")).stream()

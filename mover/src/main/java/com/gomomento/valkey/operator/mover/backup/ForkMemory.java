@@ -13,10 +13,10 @@ import java.util.OptionalDouble;
  * report at all. What writes have copied since the last report is therefore estimated, from what they cost before.
  */
 final class ForkMemory {
-    /** The rest is for the kernel's own pages, and for the time until the fork has ended. */
+    /** The rest of the limit is for the kernel's own pages, and for growth until the fork has ended. */
     private static final double SAFE_SHARE = 0.92;
 
-    /** For a write whose cost is not known: a page for the value and one for its table. 4.6 to 5.5 KiB were measured. */
+    /** The assumed cost of a write: a page for the value and one for its table. 4.6 to 5.5 KiB were measured. */
     private static final long WRITE_BYTES = 8192;
 
     /** Writes to a few keys cost nothing, so the guess waits until a report is overdue. */
@@ -25,11 +25,11 @@ final class ForkMemory {
     private static final long WRITES_TO_LEARN = 100;
 
     /**
-     * One look at the server.
+     * One reading of the server's INFO.
      *
-     * @param copied as the fork last reported
-     * @param ageSeconds of that report, rounded down
-     * @param keys that the fork has sent, which it tells more often
+     * @param copied the bytes of copy-on-write that the fork last reported
+     * @param ageSeconds the age of that report, rounded down
+     * @param keys how many keys the fork has sent, which it reports more often
      * @param writes counts changes of keys
      * @param received counts bytes from clients and from the primary
      */

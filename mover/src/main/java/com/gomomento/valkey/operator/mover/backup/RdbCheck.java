@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** Checks an RDB file on its way by its beginning, its end and its own checksum. It needs to know no type of value. */
+/** Checks the header, the end mark and the checksum of an RDB file while it is copied. It does not parse values. */
 final class RdbCheck {
     private static final int HEAD = 9;
 
@@ -59,7 +59,7 @@ final class RdbCheck {
         return Integer.parseInt(header().substring(HEAD - 3));
     }
 
-    /** It can be called once. */
+    /** Returns the file's SHA-256. Only the first call is right, because it resets the digest. */
     String sha256() {
         return HexFormat.of().formatHex(sha256.digest());
     }

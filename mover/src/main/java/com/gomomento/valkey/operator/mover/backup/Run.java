@@ -5,7 +5,7 @@ import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.util.Optional;
 
-/** What one mover does in a backup's folder before and after its snapshots. {@link Folder} tells why the order matters. */
+/** The steps of one mover in a backup's folder, before and after its snapshots. {@link Folder} explains why their order matters. */
 final class Run {
     private final Folder folder;
     private final String name;
@@ -87,7 +87,7 @@ final class Run {
                 folder.location() + " has lost a file that was just written; check what else deletes in the store");
     }
 
-    /** The backup is whole without this, and deleting it removes what stays. */
+    /** Ignores a failed removal. The backup is complete without it, and the remaining files are deleted with the backup. */
     private static void tidy(Runnable removal) {
         try {
             removal.run();

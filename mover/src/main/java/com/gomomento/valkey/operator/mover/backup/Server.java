@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** A connection to the very node that the task names. What goes wrong is a {@link Failure} that names its pod. */
+/** A connection to the server that the task names, verified by its id. Each error is a {@link Failure} that names the pod. */
 final class Server implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -63,7 +63,7 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Each module has a line of the same name, so they are no fields. */
+    /** Returns the names of the loaded modules. All their lines in INFO have the same field name, so {@link Info} would keep only one. */
     List<String> modules() throws IOException {
         return connection
                 .call("INFO", "modules")
@@ -75,7 +75,7 @@ final class Server implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the slots of a primary that is neither giving nor taking any. */
+    /** Returns the server's slots. Fails if the server is no primary, or is migrating or importing a slot. */
     SlotSet slots() {
         if (!info("replication").is("role", "master")) {
             throw new Failure("pod " + node.pod() + " is no longer a primary");
@@ -99,7 +99,7 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Returns once the server has forked. The connection is good for nothing else afterwards. */
+    /** Requests a snapshot, and returns once the server has forked. The connection can't be used for anything else afterwards. */
     Snapshot snapshot() {
         try {
             return Psync.snapshot(connection);

@@ -81,7 +81,8 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
         }
         ForkMemory.checkRoom(shard.source(), source.info("memory"));
         Snapshot snapshot = stream.snapshot();
-        // A server may hand out a file that it had begun earlier. A primary begins a new history for its first replica.
+        // A server may send a snapshot that it began earlier. A primary gets a new replication id with its first
+        // replica.
         if (snapshot.offset() < offset
                 || (fromReplica && !snapshot.replicationId().equals(history))) {
             throw new Failure(
@@ -98,7 +99,7 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
         }
     }
 
-    /** Equal offsets prove nothing before the first copy has ended, or in another history. */
+    /** Waits until the replica has reached the offset. Offsets are comparable only after the full sync, and with the same replication id. */
     private void awaitOffset(Server replica, String history, long offset) throws ProtocolException {
         long deadline = System.nanoTime() + TIME_TO_CATCH_UP.toNanos();
         while (true) {

@@ -33,7 +33,7 @@ final class AcrossSlots {
         }
     }
 
-    /** Made at the first use. */
+    /** Holds the table of hash tags, so that it is computed only at its first use. */
     private static final class Tags {
         /** For each slot, a number whose digits hash to it. */
         static final int[] OF_SLOT = new int[SlotSet.COUNT];
@@ -79,7 +79,7 @@ final class AcrossSlots {
         }
     }
 
-    /** Queues are long and busy, so their lists are not copied. */
+    /** Moves one element. Lists that serve as queues are long and busy, so they are not copied. */
     private void moveElement(int database, Command command, String pop, String push) throws IOException {
         byte[] element = call(database, Command.of(pop, command.word(1))).bytes();
         send(database, Command.of(push, command.word(2), element));

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** What the INFO of the source's primaries shows of their writes. The replication offset is of no use: without replicas it stands still. */
+/** Detects writes on the source by the INFO of its primaries. The replication offset is of no use, because it stands still without replicas. */
 record ChangeMarks(List<Info> servers) {
     private static final String CHANGES = "rdb_changes_since_last_save";
 
     /** A save sets the counter of changes back. */
     private static final List<String> RESETS = List.of("rdb_last_save_time", "rdb_saves");
 
-    /** What two looks show, from the best to the worst. */
+    /** The result of comparing two readings. The constants are ordered from the best result to the worst. */
     enum Verdict {
         UNCHANGED,
         /** The source doesn't count its changes. */
         UNCOUNTED,
-        /** The counter began anew in between. */
+        /** The counter was reset between the readings. */
         RESET,
         CHANGED
     }

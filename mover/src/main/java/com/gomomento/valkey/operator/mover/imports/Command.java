@@ -20,7 +20,7 @@ final class Command {
         this.name = keyword(0);
     }
 
-    /** Makes a command of byte arrays and of other things as text. */
+    /** Makes a command. Words other than byte arrays are converted to text. */
     static Command of(Object... words) {
         return new Command(RespWriter.words(words));
     }
@@ -69,7 +69,7 @@ final class Command {
         }
     }
 
-    /** Returns a copy in which one word is another. */
+    /** Returns a copy with one word replaced. */
     Command with(int index, byte[] word) {
         byte[][] copy = words.clone();
         copy[index] = word;

@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 
 /** Knows the target's commands, and which of their words are keys. */
 record CommandTable(Map<String, CommandTable.Keys> commands) {
-    /** As {@code COMMAND} gives it. A negative {@code last} counts from the end. */
+    /** The positions of a command's keys, as {@code COMMAND} reports them. A negative {@code last} counts from the end. */
     record Keys(int first, int last, int step, boolean movable) {}
 
-    /** Reads the reply to {@code COMMAND}, which has those of modules too. */
+    /** Reads the reply to {@code COMMAND}, which includes the commands of modules. */
     static CommandTable of(Reply reply) throws IOException {
         Map<String, Keys> commands = new HashMap<>();
         for (Reply item : reply.items()) {

@@ -19,14 +19,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All servers of the operator's cluster, for what is not data: emptying them, {@code import-mode}, and the checks. It never connects
- * again, so a mover whose connections a newer one has ended can't disturb that one.
+ * Connections to all servers of the operator's cluster, for emptying them, for {@code import-mode} and for checks. It never reconnects, so an
+ * old mover can't disturb a newer mover that has killed its connections.
  */
 final class Destination implements AutoCloseable {
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);
     private static final String IMPORT_MODE = "import-mode";
 
-    /** {@code primary} is the index of its primary in the list of servers, which is its own for a primary. */
+    /** One server. {@code primary} is the index of its shard's primary in the list of servers. */
     private record Server(Cluster.Node node, Connection connection, int primary, boolean isPrimary) {
         Reply call(String... words) {
             return read(() -> connection.call(words));
@@ -113,7 +113,7 @@ final class Destination implements AutoCloseable {
         }
     }
 
-    /** Refuses to follow keys with a TTL on servers that would let them expire before a late prolongation arrives. */
+    /** Refuses to follow keys with a TTL on servers that could expire a key before the source's extension of its TTL arrives. */
     void admitTtls(long keysWithTtl) {
         if (keysWithTtl > 0 && !hasImportMode()) {
             throw new Refusal("the source has keys with a TTL, and Valkey 8.0 may lose those while it follows;"

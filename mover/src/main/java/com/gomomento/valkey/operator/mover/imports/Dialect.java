@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * Turns commands into others with the same effect that every Valkey has, and that have one key. A source sends only commands that
- * have succeeded, so their conditions can be dropped.
+ * Rewrites commands as equivalent ones that have one key and that every Valkey version knows. A source replicates only commands that have
+ * succeeded, so their conditions can be dropped.
  */
 final class Dialect {
     private static final Set<String> COMPARISONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE");
 
     private Dialect() {}
 
-    /** Returns the command without what only some servers understand. */
+    /** Removes the comparison options of {@code SET}, which only some servers understand. */
     static Command plain(Command command) {
         if (!command.name().equals("SET") || command.size() <= 4) {
             return command;

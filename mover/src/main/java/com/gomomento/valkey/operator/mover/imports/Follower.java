@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Brings the snapshot and then the writes of one of the source's shards into the target. */
 final class Follower {
-    /** While it is behind, it waits for the target's replies after so many bytes. */
+    /** While the follower is behind the source, it waits for the target's replies after this many bytes. */
     private static final long BETWEEN_CONFIRMATIONS = 512 * 1024;
 
     private final SourceShard shard;

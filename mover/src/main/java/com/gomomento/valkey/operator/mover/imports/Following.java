@@ -15,11 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** The method Follow: watches the followers, reports the lag, and cuts over. */
+/** Runs an import with the method Follow. It watches the followers, reports the lag, and cuts over. */
 final class Following {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
-    /** The lag is small if the target and its replicas catch up with a moment of the source in this time. */
+    /** The lag counts as small if the target and its replicas reach the source's current offset within this time. */
     private static final Duration REHEARSAL = Duration.ofMillis(200);
 
     private static final Duration DRAIN = Duration.ofSeconds(2);
@@ -63,7 +63,7 @@ final class Following {
         }
     }
 
-    /** All at once, because a source waits some seconds for other replicas before it forks. */
+    /** Opens all links in parallel, because a source waits some seconds for other replicas before it forks. */
     private List<Link> openLinks() {
         List<Link> opened = new CopyOnWriteArrayList<>();
         try {
@@ -142,7 +142,7 @@ final class Following {
         return false;
     }
 
-    /** Does without a pause what the cut-over does in it, and returns true if that was quick. */
+    /** Tries the steps of the cut-over without pausing writes, and returns true if they were quick enough. */
     private boolean rehearses() {
         Optional<List<Info>> source = look();
         if (source.isEmpty()) {
@@ -175,7 +175,7 @@ final class Following {
         run.destination().awaitReplicas(Deadline.in(REPLICAS));
         run.destination().leaveImportMode();
         pause.extend(run.pause(), () -> {
-            // The clock can't show that somebody has ended the pause.
+            // Another client may have ended the pause early, which the clock can't show.
             if (!drains(run.look(), Deadline.in(DRAIN)) || writes() != writes) {
                 throw new Failure("the source took writes during the cut-over, or its link broke;"
                         + " keep the applications on the source");

@@ -112,7 +112,7 @@ final class Link implements AutoCloseable {
         confirmed = offset;
     }
 
-    /** The source's WAIT counts this link, so it hears only of what the target has confirmed. */
+    /** Acknowledges only what the target has confirmed, because WAIT on the source counts this link as a replica. */
     synchronized void acknowledge() {
         Connection current = connection;
         try {

@@ -14,7 +14,7 @@ import java.util.Optional;
 final class Pause {
     static final Duration SHORT = Duration.ofSeconds(3);
 
-    /** For clocks that don't run at the same speed. */
+    /** Allows for clocks that don't run at the same speed. */
     private static final Duration MARGIN = Duration.ofMillis(100);
 
     private final List<SourceShard> shards;
@@ -44,14 +44,14 @@ final class Pause {
         return new Pause(shards, send(shards, SHORT));
     }
 
-    /** Makes it last {@link #SHORT} from now on. */
+    /** Makes the pause last {@link #SHORT} from now on. */
     void renew() {
         prolong(SHORT);
     }
 
     /**
-     * Makes it last so long, and then runs the last check. If either fails, the pause is taken back, because nobody will switch the
-     * applications over.
+     * Extends the pause to {@code time}, and then runs the last check. If either fails, it ends the pause, because the applications will stay
+     * on the source.
      */
     void extend(Duration time, Runnable lastCheck) {
         requireUnbroken();

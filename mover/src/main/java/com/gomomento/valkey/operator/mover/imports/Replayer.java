@@ -36,7 +36,7 @@ final class Replayer {
 
     private boolean blockCrosses;
 
-    /** @param hasSlots the target runs in Cluster mode */
+    /** Creates a replayer. {@code hasSlots} is true if the target runs in Cluster mode. */
     Replayer(SourceShard shard, Target target, CommandTable table, boolean hasSlots, Warnings warnings) {
         this.shard = shard;
         this.target = target;
@@ -46,7 +46,7 @@ final class Replayer {
         this.acrossSlots = new AcrossSlots(target);
     }
 
-    /** Sends the command on its way, and returns true if it was a write. */
+    /** Sends the command to the target, and returns true if it was a write. */
     boolean replay(Command command) throws IOException {
         switch (command.name()) {
             case "SELECT" -> database = Math.toIntExact(command.number(1));
@@ -124,7 +124,7 @@ final class Replayer {
         blockSlot = slot;
     }
 
-    /** The payload has the source's format, which the target may not accept. */
+    /** Converts the payload before it is sent, because the target may not accept the source's format. */
     private void restore(Command command) throws IOException {
         int slot = KeySlot.of(command.word(1));
         if (!shard.slots().contains(slot)) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** What both methods of an import work with. */
+/** The source, the destination and the progress of an import, which both methods use. */
 record Run(Source source, List<SourceShard> shards, Destination destination, Progress progress) {
     /** How often the import looks whether the user has asked for the cut-over. */
     static final Duration TICK = Duration.ofMillis(20);

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
-/** The method Scan. A scan has no point in time, so it is exact only if the source does not change while it runs. */
+/** Runs an import with the method Scan. A scan has no point in time, so it is exact only if the source does not change while it runs. */
 final class Scanning {
     private static final Duration BETWEEN_CHECKS = Duration.ofMillis(500);
     private static final Duration REPLICAS = Duration.ofMillis(250);
@@ -83,7 +83,7 @@ final class Scanning {
         return verdict;
     }
 
-    /** Empties the target and scans, and returns the marks from before. Emptying is slow too, so it has its own thread. */
+    /** Empties the target and scans the source. Returns the counters from before the scan. Emptying is slow too, so it has its own thread. */
     private ChangeMarks pass(Runnable meanwhile) {
         Workers workers = new Workers();
         workers.start("empty", run.destination()::empty);

@@ -35,7 +35,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The way into the source's servers: address, TLS and password, and what to tell the user if one of them is wrong. */
+/** The address, TLS settings and password for the source's servers. It also explains to the user which of them is wrong. */
 final class SourceAccess {
     private static final String DEFAULT_PORT = "6379";
     private static final String FIELD = "spec.bootstrap.import";
@@ -71,7 +71,7 @@ final class SourceAccess {
     }
 
     /**
-     * Returns the way to a node of a cluster. If the node announces a name, the port in {@code CLUSTER NODES} may be that of a load
+     * Returns the endpoint of a node of a cluster. If the node announces a name, the port in {@code CLUSTER NODES} may be that of a load
      * balancer behind this name, as with {@code spec.external}. Then nothing listens there at the node's own address.
      */
     Endpoint find(ClusterNodes.Node node, Duration timeout) {
@@ -105,7 +105,7 @@ final class SourceAccess {
         }
     }
 
-    /** An address that was guessed counts only if this very node answers there. */
+    /** Accepts a guessed address only if the server there has the node's id. */
     private Optional<Endpoint> ifNode(Endpoint guess, ClusterNodes.Node node, Duration timeout) {
         try {
             Endpoint endpoint = reach(guess, node, timeout);

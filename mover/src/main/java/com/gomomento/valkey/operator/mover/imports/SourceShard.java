@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** One primary of the source, and a connection for questions and the pause. For one thread at a time. */
+/** One primary of the source, with a connection for queries and for the write pause. Only one thread may use it at a time. */
 final class SourceShard implements AutoCloseable {
-    /** For questions that a server answers at once. */
+    /** The timeout for commands that a server answers at once. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final SourceAccess access;
@@ -84,7 +84,7 @@ final class SourceShard implements AutoCloseable {
         return Connection.open(endpoint, timeout);
     }
 
-    /** Asks, and returns an error as a reply. After a break, the next question gets a new connection. */
+    /** Sends a command, and returns an error as a reply. After a broken connection, the next call reconnects. */
     Reply ask(String... words) throws IOException {
         try {
             if (control.isEmpty()) {

@@ -14,7 +14,8 @@ import java.util.UUID;
 
 /**
  * A queue of bytes on disk, between one writing and one reading thread. A source drops a replica that reads slowly, so the mover
- * takes all that comes, however slow the target is. The files have no name, so they go with the process, and each goes once it is read.
+ * takes all that comes, however slow the target is. The files are unlinked, so they vanish with the process. Each is freed
+ * once it is read.
  */
 final class Spool extends InputStream {
     private static final int SEGMENT = 16 * 1024 * 1024;
@@ -78,7 +79,7 @@ final class Spool extends InputStream {
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
-    /** Waits without a deadline of its own: the writer has one, and the spool is closed when the writer fails. */
+    /** Waits without a deadline. The writer has a deadline, and the spool is closed when the writer fails. */
     @Override
     public synchronized int read(byte[] into, int offset, int length) throws IOException {
         try {

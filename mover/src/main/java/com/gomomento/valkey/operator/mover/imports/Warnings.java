@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What the user should know before the cut-over. Any thread may call it. */
+/** Collects the warnings that the user should see before the cut-over. Any thread may call it. */
 final class Warnings {
     private static final int MOST_NAMES = 8;
 
@@ -34,7 +34,7 @@ final class Warnings {
         others.add(warning);
     }
 
-    /** Reports all of them, behind a sentence about the state that may be empty. */
+    /** Reports all warnings. They follow {@code state}, a sentence that may be empty. */
     synchronized void report(Progress progress, String state) {
         List<String> parts = new ArrayList<>(state.isEmpty() ? List.of() : List.of(state));
         if (!crossSlots.isEmpty()) {

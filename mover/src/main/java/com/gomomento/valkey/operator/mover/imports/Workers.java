@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
-/** Threads of which the first that fails ends the import. Closing their connections and spools ends them. */
+/** The threads of an import. The first failure in any of them ends the import. Closing their connections and spools ends the threads. */
 final class Workers {
     private final AtomicReference<Throwable> firstFault = new AtomicReference<>();
     private final AtomicInteger running = new AtomicInteger();
@@ -36,7 +36,7 @@ final class Workers {
         }
     }
 
-    /** True if all have ended well. */
+    /** True if all workers have ended. Throws if a worker has failed. */
     boolean areDone() {
         boolean done = running.get() == 0;
         check();
@@ -44,7 +44,7 @@ final class Workers {
     }
 
     /**
-     * Asks all primaries of the source at once, so that the pause does not grow with their number times their distance. It returns or
+     * Asks all primaries of the source at once, so that the pause does not grow by a round trip for each primary. It returns or
      * throws when all have answered or timed out.
      */
     static <T> List<T> askAll(List<SourceShard> shards, Function<SourceShard, T> question) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The file that makes a folder a backup. One that was read covers each slot exactly once.
+ * The file that marks a folder as a complete backup. A parsed manifest covers each slot exactly once.
  *
  * @param id the UID of the ValkeyBackup
  * @param takenAt when the first shard's snapshot began: every write before it is in the backup
@@ -160,7 +160,7 @@ public record Manifest(
         return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Not the set's own text, which is for people and may change. */
+    /** Formats slots for the stored format. {@code SlotSet.toString} is for people and may change. */
     private static String text(SlotSet slots) {
         return slots.ranges().stream()
                 .map(range -> range.first() == range.last()

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One thing that an RDB file holds. */
+/** One entry of an RDB file. */
 @SuppressWarnings("ArrayRecordComponent") // there are millions of entries, and nobody compares them
 public sealed interface Entry {
 

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** The numbers and strings of an RDB file. It sums up the checksum, and copies what is read to the payload while it is told to. */
+/** Reads the numbers and strings of an RDB file, and computes its checksum. While copying is on, it also adds the bytes to the payload. */
 final class Input {
 
     /** The longest string that is decoded: a key's name, a library, or a small hash. Values that are only copied may be longer. */
@@ -148,7 +148,7 @@ final class Input {
         return length;
     }
 
-    /** Passes a string, and returns how long it is when unpacked. A number counts as 1. */
+    /** Skips a string, and returns its unpacked length. A number counts as 1. */
     long skipString() throws IOException {
         int first = u8();
         if (first == LZF) {

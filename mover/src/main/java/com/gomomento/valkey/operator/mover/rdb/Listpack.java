@@ -26,7 +26,7 @@ final class Listpack {
         int start = at;
         byte[] element = element((int) unsigned(1));
         int size = at - start;
-        // Each element ends with its own size, for those who walk backwards. The odd bounds are the servers'.
+        // Each element ends with its own size, for reading backwards. The servers use the same odd bounds.
         at += size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : 4;
         return element;
     }

@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.mover.rdb;
 
 import java.io.IOException;
 
-/** What modules store. Each item states its kind, so it can be passed without the module. */
+/** Reads the data that modules store. Each item states its kind, so it can be skipped without the module. */
 final class Modules {
 
     private static final String ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";

@@ -70,7 +70,7 @@ public final class RdbReader {
         return new RdbReader(in, 0, type -> false);
     }
 
-    /** Returns a reader that keeps only the values of modules, which nobody but a server can judge. */
+    /** Returns a reader that keeps only the values of modules, because only a server can validate those. */
     public static RdbReader withModuleValues(InputStream in, long maxValueBytes) {
         return new RdbReader(in, maxValueBytes, type -> type == Types.MODULE_2);
     }

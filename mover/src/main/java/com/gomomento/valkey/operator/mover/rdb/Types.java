@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.mover.rdb;
 
-/** The numbers of value types. Up to 21, Redis and Valkey agree. Beyond it, the file's first word tells whose they are. */
+/** The numbers of value types. Redis and Valkey agree up to 21. For higher numbers, the file's header tells which server's numbers apply. */
 final class Types {
 
     static final int VALKEY_8_FORMAT = 11;

@@ -34,7 +34,7 @@ final class Check {
     /** Libraries are held until the second pass. */
     private static final long MOST_FUNCTION_BYTES = 32 << 20;
 
-    /** Keys that expire while the copy runs need no memory for sure. This is the speed at which it is taken to run. */
+    /** The assumed speed of the copy. Keys that expire before the copy ends are not certain to need memory. */
     private static final long SLOW_BYTES_A_MILLISECOND = 20_000;
 
     /** How many names a note for users lists. */
@@ -127,7 +127,7 @@ final class Check {
         needs.include(check.own);
     }
 
-    /** A damaged byte can pose as any type or database. The user must not be sent after that. */
+    /** Prefers a wrong checksum as the reason. A damaged byte can look like any type or database, which would mislead the user. */
     private static Refusal unlessDamaged(Part part, RdbReader reader, Refusal refusal) throws IOException {
         return reader.restShowsDamage() ? part.damaged("is damaged: its checksum is wrong") : refusal;
     }

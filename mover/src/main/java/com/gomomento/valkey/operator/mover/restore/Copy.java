@@ -25,7 +25,7 @@ final class Copy implements Scan.Visitor {
     private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
 
     /**
-     * The keys that did not arrive, for good reasons.
+     * Counts the keys that were left out for a valid reason.
      *
      * @param expired their TTL had passed
      * @param taken a key of that name was there
@@ -74,7 +74,7 @@ final class Copy implements Scan.Visitor {
         return new Skipped(expired, target.takenKeys(), target.evictedKeys());
     }
 
-    /** Flushes in the background, because a primary that blocks for long is failed over. The memory is needed back all the same. */
+    /** Flushes asynchronously, because a primary that blocks for long is failed over. Then waits until the memory is free. */
     private void empty() throws IOException {
         target.sendToAll(0, words("FLUSHALL", "ASYNC"));
         target.sendToAll(0, words("FUNCTION", "FLUSH"));
@@ -147,7 +147,7 @@ final class Copy implements Scan.Visitor {
         heartbeat.beat();
     }
 
-    /** The mover of an earlier attempt may have lived long enough to flush. No reply to this one would show that. */
+    /** Counts the keys, because the mover of an earlier attempt may have flushed the servers meanwhile. No reply to a write would show that. */
     private void count() throws IOException {
         long found = 0;
         for (Reply reply : target.askAll(words("INFO", "keyspace"))) {

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.mover.restore;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import java.time.Duration;
 
-/** Verifies the target once a second. A lost cause then ends early, and no server's {@code timeout} closes a connection that waits. */
+/** Verifies the target once a second. So a restore that can't succeed ends early, and no server's {@code timeout} closes an idle connection. */
 final class Heartbeat {
 
     private static final long EVERY_NANOS = Duration.ofSeconds(1).toNanos();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The least memory that each slot's keys take in a server. It errs only downwards, so it refuses nothing that fits. What it lets pass
- * wrongly is caught while copying.
+ * Estimates the least memory that each slot's keys take in a server. The estimate is never too high, so data that fits is never refused. Data
+ * that passes but does not fit is caught while copying.
  */
 final class Needs {
 
@@ -47,14 +47,14 @@ final class Needs {
                 + (value.members() > primary.compactMembers() ? value.members() * perMember : 0);
     }
 
-    /** Takes another file in. Where two files have keys of one slot, these may be the same keys, so only the larger need is sure. */
+    /** Merges the needs of another file. Two files may hold the same keys of a slot, so only the larger need is certain. */
     void include(Needs file) {
         for (int slot = 0; slot < bySlot.length; slot++) {
             bySlot[slot] = Math.max(bySlot[slot], file.bySlot[slot]);
         }
     }
 
-    /** Returns how many of its keys a new server with an eviction policy may evict. */
+    /** Returns the percentage of its keys that a new server with an eviction policy may evict. */
     static int evictablePercent(List<Part> parts, Primary primary) {
         double took = 0;
         for (Part part : parts) {

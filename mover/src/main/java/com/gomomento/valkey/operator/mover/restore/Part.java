@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param location how messages name it
  * @param slots its keys of other slots are passed over
  * @param sha256 what the manifest states; a plain file has none
- * @param takenAt likewise
- * @param memoryBytes likewise: what the whole file's data took in the server
+ * @param takenAt what the manifest states; a plain file has none
+ * @param memoryBytes what the whole file's data took in the server; a plain file has none
  */
 record Part(
         String path,
@@ -84,7 +84,7 @@ record Part(
         return store.size(path).orElseThrow(() -> new Refusal(store.location(path) + " does not exist; " + remedy));
     }
 
-    /** Returns the refusal of a file that nobody can repair, given what follows its name in a sentence. */
+    /** Returns the refusal for a damaged file. {@code what} continues the sentence after the file's name. */
     Refusal damaged(String what) {
         return new Refusal(location + " " + what + "; restore another " + (sha256.isPresent() ? "backup" : "file"));
     }

@@ -27,7 +27,7 @@ public record Restore(Task task, Progress progress) {
             List<Part> parts = Part.of(task, store, slots);
             progress.totalBytes(parts.stream().mapToLong(Part::bytes).sum());
             Check.Findings findings = new Check(cluster, slots, refill, store, progress).run(parts);
-            // Together, so that no report of the first phase shows its bytes falling.
+            // Both change under one lock, so that no report of the first phase shows its bytes falling.
             synchronized (progress) {
                 progress.bytes(0);
                 progress.phase(Progress.Phase.COPYING);
@@ -39,7 +39,7 @@ public record Restore(Task task, Progress progress) {
         }
     }
 
-    /** Such a key is neither checked nor sent. */
+    /** True if the key has expired by any server's clock. Such a key is neither checked nor sent. */
     static boolean longExpired(Entry.Key key) {
         return key.expiresAt() != 0 && key.expiresAt() < LONG_AGO;
     }

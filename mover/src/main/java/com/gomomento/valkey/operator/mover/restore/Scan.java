@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import java.io.IOException;
 import java.util.Optional;
 
-/** One reading of a file. Both passes use it, so they agree on which keys belong to the restore. */
+/** Reads one file for a pass. Both passes use it, so they agree on which keys belong to the restore. */
 final class Scan {
 
     private static final long STEP_BYTES = 256 << 10;

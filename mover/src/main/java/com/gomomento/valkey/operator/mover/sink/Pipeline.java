@@ -26,10 +26,10 @@ final class Pipeline implements AutoCloseable {
 
     private static final int BATCH_BYTES = 56 << 10;
 
-    /** Enough to keep a server busy while replies travel. More would only wait in buffers. */
+    /** This many batches keep a server busy while replies travel. More would only wait in buffers. */
     private static final int BATCHES_IN_FLIGHT = 16;
 
-    /** About what the protocol adds to a word. */
+    /** The approximate overhead of RESP for each word. */
     private static final int WORD_BYTES = 8;
 
     private static final byte[] RESTORE = ascii("RESTORE");
@@ -95,8 +95,8 @@ final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Goes to a database. Commands behind a refused {@code SELECT} would land in the wrong one, so nothing follows until the server has
-     * agreed. Unless {@code always}, it is enough that it has agreed once on this connection.
+     * Selects a database. Commands behind a refused {@code SELECT} would land in the wrong database, so this waits for the reply. Unless
+     * {@code always} is set, it does not wait for a database that the server has accepted before on this connection.
      */
     void select(int wanted, boolean always) {
         if (wanted == database) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a shard's primary can hold, as it said when the mover logged in.
+ * The limits and settings of a shard's primary, read when the mover logged in.
  *
  * @param slots all of them in Standalone mode
  * @param databases how many there are

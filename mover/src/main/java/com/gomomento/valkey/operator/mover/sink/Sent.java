@@ -31,7 +31,7 @@ sealed interface Sent {
             "NOPERM",
             "UNBLOCKED");
 
-    /** A {@code RESTORE}, which may find its key taken. */
+    /** A {@code RESTORE}, whose key may exist already. */
     record Restore(Entry.Key key) implements Sent {}
 
     /** A command whose reply must hold no error. */
@@ -40,7 +40,7 @@ sealed interface Sent {
     /** A command whose sender waits, and judges the reply. */
     record Question(CompletableFuture<Reply> reply) implements Sent {}
 
-    /** Returns what ends the task after an error reply. */
+    /** Returns the exception that ends the task after an error reply. */
     default RuntimeException rejectedBy(Primary primary, String line) {
         String code = new ServerError(line).code();
         if (code.equals("OOM")) {

@@ -27,9 +27,9 @@ public final class Servers {
     private Servers() {}
 
     /**
-     * Returns a connection to this very server.
+     * Returns a connection to the server, after verifying its id.
      *
-     * @throws Failure if it can't be reached, refuses the login, or is another
+     * @throws Failure if it can't be reached, refuses the login, or has another id
      */
     public static Connection logIn(Cluster cluster, Cluster.Node node) {
         Connection connection = connect(cluster, node);
@@ -81,7 +81,7 @@ public final class Servers {
         return sentence(Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName()));
     }
 
-    /** Makes a server's words the end of a sentence. An unknown command's arguments are users' data, and are left out. */
+    /** Trims a server's error so that it can end a sentence. An unknown command's arguments are users' data, and are left out. */
     static String sentence(String line) {
         return line.replaceFirst(", with args beginning with.*", "").replaceFirst("[.\\s]+$", "");
     }

@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 
-/** Watches what no reply to a write shows: a primary's role and slots, its evictions, and its replicas. */
+/** Checks a primary's role, slots, evictions and replicas, which the replies to writes don't show. */
 final class Watch {
 
-    /** How long replicas may take to catch up, beside a second for each {@link #SLOWEST_COPY} bytes in case they copy everything. */
+    /** How long replicas may take to catch up. A second is added for each {@link #SLOWEST_COPY} bytes, in case they need a full sync. */
     private static final Duration REPLICAS_LIMIT = Duration.ofSeconds(60);
 
     private static final long SLOWEST_COPY = 5 << 20;
@@ -31,7 +31,7 @@ final class Watch {
     private long evicted;
     private OptionalLong absentSince = OptionalLong.empty();
 
-    /** Takes the slots that the primary must keep. */
+    /** {@code slots} are the slots that the primary must keep. */
     Watch(Pipeline pipeline, SlotSet slots) {
         this.pipeline = pipeline;
         this.primary = pipeline.primary();
@@ -42,7 +42,7 @@ final class Watch {
 
     /**
      * Lets the replicas catch up now and then. What they have not yet taken waits in the primary's memory, beyond {@code maxmemory}, and
-     * a replica that falls too far behind is dropped and copies everything.
+     * a replica that falls too far behind is dropped and needs a full sync.
      */
     void pace() {
         if (replicas > 0 && pipeline.sentBytes() - pacedAt >= mostAhead) {
@@ -92,7 +92,7 @@ final class Watch {
         }
     }
 
-    /** {@code WAIT} covers the writes of its own connection, and counts no replica that is still making its first copy. */
+    /** {@code WAIT} covers the writes of its own connection, and counts no replica that is still in its full sync. */
     private boolean caughtUp() {
         try {
             boolean caughtUp = replicas == 0

@@ -15,7 +15,7 @@ final class Calls {
 
     private Calls() {}
 
-    /** An interrupt ends the wait, and the call. */
+    /** Waits for the call. An interrupt ends the wait and cancels the call. */
     static <T> T await(String location, Future<T> call, Duration limit) {
         try {
             return result(location, call, limit);
@@ -25,7 +25,7 @@ final class Calls {
         }
     }
 
-    /** An interrupt is kept for later, so that the outcome is known. */
+    /** Waits for the call despite an interrupt, so that its outcome is known. The interrupt is restored afterwards. */
     static <T> T awaitWhole(String location, Future<T> call) {
         long deadline = System.nanoTime() + Limits.STALL.toNanos();
         boolean interrupted = false;

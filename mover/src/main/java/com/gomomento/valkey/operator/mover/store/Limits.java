@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** What holds for every kind of store. */
+/** The limits and the checks of paths that apply to every kind of store. */
 final class Limits {
     /** A server drops a reader that has stalled for a minute, too. Tests shorten it. */
     static final Duration STALL = Duration.ofSeconds(Long.getLong("valkey.mover.stallSeconds", 60));

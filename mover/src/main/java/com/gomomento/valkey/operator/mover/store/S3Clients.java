@@ -72,7 +72,7 @@ final class S3Clients {
         return builder.build();
     }
 
-    /** The message doesn't repeat the text, which may hold a password. */
+    /** Parses the endpoint. The error message doesn't repeat the text, which may hold a password. */
     static URI endpoint(String text) {
         String wrong =
                 "s3.endpoint is no address such as https://s3.example.com:9000; correct it, and give the credentials in a Secret";
@@ -94,7 +94,7 @@ final class S3Clients {
         }
     }
 
-    /** Never the SDK's own search, which would ask the node's metadata service. */
+    /** Chooses the region. The SDK's own search is never used, because it would ask the node's metadata service. */
     static String region(Optional<String> given, Optional<URI> endpoint, Optional<String> environment) {
         return given.map(String::strip)
                 .filter(region -> !region.isEmpty())

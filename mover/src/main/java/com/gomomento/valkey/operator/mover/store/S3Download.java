@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Download extends InputStream {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    /** Less than a stall, so that the user gets the reason. */
+    /** How long a read is retried. It is shorter than the limit for a stall, so that the user gets the real reason. */
     private static final Duration PATIENCE = Limits.STALL.multipliedBy(3).dividedBy(4);
 
     private final S3Store store;

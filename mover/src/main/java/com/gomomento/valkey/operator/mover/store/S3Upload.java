@@ -22,7 +22,7 @@ final class S3Upload implements Store.Upload {
     private static final int SMALLEST_PART = 8 * Limits.MIB;
     private static final int LARGEST_PART = 256 * Limits.MIB;
 
-    /** For the parts on their way. One part is always allowed, unless the heap is small. */
+    /** The memory for parts that are being sent. One part is always allowed, unless the heap is small. */
     private static final int MEMORY = 32 * Limits.MIB;
 
     /** A mover with the size of a small server has room for only one part, so it sends each before it fills the next. */
@@ -117,7 +117,7 @@ final class S3Upload implements Store.Upload {
         return CompletedPart.builder().partNumber(number).eTag(response.eTag()).build();
     }
 
-    /** Not the SDK's body of bytes, which copies them. */
+    /** Wraps the buffer as a request body. {@code RequestBody.fromBytes} would copy it. */
     private RequestBody body() {
         byte[] bytes = buffer;
         int length = filled;

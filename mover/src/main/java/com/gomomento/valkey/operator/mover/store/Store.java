@@ -72,7 +72,7 @@ public interface Store extends AutoCloseable {
         /** Adds bytes. It waits while the store is behind. */
         void write(byte[] bytes, int offset, int length);
 
-        /** Makes the file appear, and last. */
+        /** Makes the file visible and durable. */
         void complete();
 
         /** Stops writing. What was not completed may stay among the {@link Store#unfinished} uploads. */

@@ -99,7 +99,7 @@ final class VolumeStore implements Store {
         }
     }
 
-    /** A link fails if its name is taken, where renaming would replace the file. */
+    /** Publishes a file by a hard link, which fails if the name is taken. Renaming would replace the existing file. */
     private static boolean publish(Path written, Path file) throws IOException {
         try {
             try {
@@ -179,7 +179,7 @@ final class VolumeStore implements Store {
         // Each file is closed by its user.
     }
 
-    /** A link on the volume must not lead to the pod's Secrets. */
+    /** Resolves a path on the volume. It refuses symbolic links that lead outside, for instance to the pod's Secrets. */
     private Path resolve(String path) throws IOException {
         if (!Files.isDirectory(spec.path())) {
             throw new Failure("the volume " + spec.claimName() + " is not mounted at " + spec.path());

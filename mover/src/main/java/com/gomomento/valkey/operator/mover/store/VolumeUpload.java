@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
-/** Writes under another name, syncs, and renames. */
+/** Writes a file under a temporary name, syncs it, and then renames it. */
 final class VolumeUpload implements Store.Upload {
     /** Pages that are not on the disk yet count against the pod's memory limit. */
     private static final long SYNC_EVERY = 32L * Limits.MIB;
@@ -69,7 +69,7 @@ final class VolumeUpload implements Store.Upload {
         }
     }
 
-    /** Returns the whole file, still under its other name. */
+    /** Syncs and closes the file, and returns its temporary path. */
     Path flush() throws IOException {
         awaitSync();
         channel.force(true);

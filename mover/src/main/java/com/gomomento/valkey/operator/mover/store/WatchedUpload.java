@@ -7,7 +7,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Writes behind its caller, so that neither waits for the other after each block. A failure shows in a later call. */
+/** Writes in the background, so that the caller and the store don't wait for each other after each block. A later call throws a failure. */
 final class WatchedUpload implements Store.Upload {
     private static final int BLOCKS = 8;
 

@@ -69,7 +69,7 @@ public final class Progress {
         write();
     }
 
-    /** Sets the sentence for users. That of a completed task stays in the final report. An empty one removes it. */
+    /** Sets the message for users. A completed task keeps it in the final report. An empty text removes it. */
     public synchronized void message(String message) {
         if (message.isEmpty()) {
             report.remove("message");

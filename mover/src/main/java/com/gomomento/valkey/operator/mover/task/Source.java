@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The server to import from. What ends in {@code Secret} is a name for messages.
+ * The server to import from. The components that end in {@code Secret} are names of Secrets, used only in messages.
  *
  * @param method absent means to follow, and to scan if the source forbids replication
  * @param cutOverFile holds {@code true} once the user asks for the cut-over

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Where backups are kept, as the user wrote it. */
 public sealed interface StoreSpec {
     /**
-     * S3-compatible storage. What ends in {@code Secret} is a name for messages.
+     * S3-compatible storage. The components that end in {@code Secret} are names of Secrets, used only in messages.
      *
      * @param credentialsDir absent means that the SDK finds the credentials of the pod's service account
      */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Looks at both ends of a base. A server syncs that file before it lists it, so only a fault of the disk can spoil it. */
+/** Checks both ends of the base file of an AOF. A server syncs that file before it lists it, so only a fault of the disk can spoil it. */
 final class BaseFile {
 
     /** {@code REDIS0011} or {@code VALKEY080}. */
@@ -24,7 +24,7 @@ final class BaseFile {
 
     private BaseFile() {}
 
-    /** Refuses a file that begins or ends like no base. With {@code aof-use-rdb-preamble no}, a base consists of commands. */
+    /** Throws if the file does not begin and end like a base. With {@code aof-use-rdb-preamble no}, a base consists of commands. */
     static void check(Part base) throws IOException, Damage {
         String head = new String(base.read(0, HEADER), StandardCharsets.ISO_8859_1);
         boolean whole;

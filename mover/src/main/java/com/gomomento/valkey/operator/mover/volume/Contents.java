@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The files on a volume, and what they say. It changes nothing. */
+/** Lists and interprets the files on a volume. It changes nothing. */
 final class Contents {
 
-    /** How the name of the empty file begins that each start leaves. */
+    /** The prefix of the empty marker file that each start leaves. */
     static final String MARKER = "started-";
 
     private static final String TEMPORARY = "temp-";

@@ -5,12 +5,11 @@ final class Damage extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /** Takes a clause for people that names the file. */
+    /** {@code clause} tells the user what is wrong, and names the file. */
     Damage(String clause) {
         super(clause);
     }
 
-    /** Returns that clause. */
     String clause() {
         return String.valueOf(getMessage());
     }

@@ -39,7 +39,7 @@ final class NodesFile {
     /** The words of each line, by the first of them. */
     private final Map<String, List<String>> lines = new HashMap<>();
 
-    /** Takes any text. One that is torn counts as empty. */
+    /** Parses any text. A torn file counts as empty. */
     NodesFile(String text) {
         if (text.endsWith("\n") && text.indexOf(0) < 0) {
             for (String line : text.split("\n", -1)) {
@@ -49,7 +49,7 @@ final class NodesFile {
         }
     }
 
-    /** Returns what the server has noted; empty if the text is not whole. */
+    /** Returns the server's own position, its open slots and the highest epoch; empty if the text is not whole. */
     Optional<Reading.Nodes> nodes() {
         try {
             for (List<String> line : lines.values()) {

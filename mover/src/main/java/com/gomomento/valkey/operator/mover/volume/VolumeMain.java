@@ -101,7 +101,7 @@ public final class VolumeMain {
         throw new Refusal(USAGE);
     }
 
-    /** Java has no error numbers, so this goes by the C library's words. */
+    /** Explains an error to the user. Java does not expose errno, so this matches the messages of the C library. */
     static String sentence(IOException failure) {
         String message = String.valueOf(failure.getMessage());
         if (message.contains("No space left on device") || message.contains("quota exceeded")) {

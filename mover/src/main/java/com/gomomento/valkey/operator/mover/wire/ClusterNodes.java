@@ -16,7 +16,7 @@ public record ClusterNodes(List<Node> nodes) {
      *
      * @param ip empty text if the server doesn't know it yet
      * @param hostname what the node announces, if anything
-     * @param primaryId whom a replica follows
+     * @param primaryId the id of the primary that a replica follows
      * @param open slots that are migrating or importing; only {@link #myself} shows them
      */
     public record Node(

@@ -116,7 +116,7 @@ public final class Connection implements AutoCloseable {
         return writer;
     }
 
-    /** Returns the reader, for what is no reply. */
+    /** Returns the reader, for data other than replies, such as a snapshot. */
     public RespReader reader() {
         return reader;
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
 
-/** Where a server listens, and how to get in. An IPv6 address has no brackets. */
+/** The address of a server, with its TLS settings and login. An IPv6 address has no brackets. */
 public record Endpoint(String host, int port, Optional<Tls> tls, Optional<Login> login) {
     /** Returns the endpoint of a server in the operator's cluster. It reads the password from its file. */
     public static Endpoint of(Cluster cluster, Cluster.Node node) throws IOException {
@@ -15,7 +15,7 @@ public record Endpoint(String host, int port, Optional<Tls> tls, Optional<Login>
         return new Endpoint(node.ip(), node.port(), tls, Optional.of(login));
     }
 
-    /** Returns another server that lets us in the same way. */
+    /** Returns the endpoint of another server, with the same TLS settings and login. */
     public Endpoint at(String otherHost, int otherPort) {
         return new Endpoint(otherHost, otherPort, tls, login);
     }

@@ -32,7 +32,7 @@ public final class Psync {
     /**
      * Asks for the writes after {@code offset}.
      *
-     * @return the history's id from now on; empty if the server no longer has these writes, and then close the connection
+     * @return the replication id from now on; empty if the server no longer has these writes, and the caller must then close the connection
      */
     public static Optional<String> resume(Connection connection, String replicationId, long offset) throws IOException {
         introduce(connection);

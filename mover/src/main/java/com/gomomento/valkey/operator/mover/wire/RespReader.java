@@ -23,7 +23,7 @@ public final class RespReader {
     private int end;
     private long received;
 
-    /** Takes a stream that needs no buffer of its own. */
+    /** Creates a reader. The stream needs no buffer of its own. */
     public RespReader(InputStream in) {
         this.in = in;
     }

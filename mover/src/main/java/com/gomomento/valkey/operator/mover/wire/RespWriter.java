@@ -14,7 +14,7 @@ public final class RespWriter {
     private final byte[] buffer = new byte[64 * 1024];
     private int end;
 
-    /** Takes a stream that needs no buffer of its own. */
+    /** Creates a writer. The stream needs no buffer of its own. */
     public RespWriter(OutputStream out) {
         this.out = out;
     }

@@ -33,7 +33,7 @@ public final class Snapshot extends InputStream {
         this.offset = offset;
     }
 
-    /** Returns the history to which {@link #offset} belongs. */
+    /** Returns the replication id to which {@link #offset} belongs. */
     public String replicationId() {
         return replicationId;
     }

@@ -1,9 +1,9 @@
 package com.gomomento.valkey.operator.mover;
 
-import com.gomomento.valkey.operator.mover.backup.Backup;
-import com.gomomento.valkey.operator.mover.backup.Deletion;
-import com.gomomento.valkey.operator.mover.imports.Import;
-import com.gomomento.valkey.operator.mover.restore.Restore;
+import com.gomomento.valkey.operator.mover.backup.BackupTask;
+import com.gomomento.valkey.operator.mover.backup.DeletionTask;
+import com.gomomento.valkey.operator.mover.imports.ImportTask;
+import com.gomomento.valkey.operator.mover.restore.RestoreTask;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Progress.Outcome;
@@ -23,7 +23,7 @@ public final class Main {
     /** The kubelet kills the process 10 seconds after SIGTERM. */
     private static final Duration TIME_TO_STOP = Duration.ofSeconds(8);
 
-    private static final Duration LAST_WORD = Duration.ofMillis(200);
+    private static final Duration TIME_TO_REPORT = Duration.ofMillis(200);
 
     private final Progress progress = new Progress(new PrintStream(System.out, true, StandardCharsets.UTF_8)::println);
     private volatile Optional<Path> resultFile = Optional.empty();
@@ -54,10 +54,10 @@ public final class Main {
         Task task = Task.read(Path.of(arguments[0]));
         resultFile = task.resultFile();
         switch (task.action()) {
-            case BACKUP -> new Backup(task, progress).run();
-            case DELETE -> new Deletion(task).run();
-            case RESTORE -> new Restore(task, progress).run();
-            case IMPORT -> new Import(task, progress).run();
+            case BACKUP -> new BackupTask(task, progress).run();
+            case DELETE -> new DeletionTask(task).run();
+            case RESTORE -> new RestoreTask(task, progress).run();
+            case IMPORT -> new ImportTask(task, progress).run();
         }
         end(Outcome.COMPLETED, Optional.empty());
     }
@@ -90,7 +90,7 @@ public final class Main {
         try {
             Thread.ofPlatform().daemon().start(progress::stop).join(TIME_TO_STOP);
             // A task that has almost finished can still report its own outcome.
-            main.join(LAST_WORD);
+            main.join(TIME_TO_REPORT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

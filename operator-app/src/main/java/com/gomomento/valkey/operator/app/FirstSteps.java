@@ -36,8 +36,8 @@ final class FirstSteps {
     }
 
     /** Queues a second turn for a cluster whose first turn only protected its primaries. A healthy cluster comes after all others. */
-    synchronized void addProtected(Supplier<CompletableFuture<Void>> start, boolean well) {
-        (well ? others : repairs).add(start);
+    synchronized void addProtected(Supplier<CompletableFuture<Void>> start, boolean healthy) {
+        (healthy ? others : repairs).add(start);
         next();
     }
 

@@ -44,7 +44,7 @@ final class Fleet implements AutoCloseable {
     private final Function<ClusterKey, Runnable> sampler;
     private final Clock clock;
     private final Map<ClusterKey, Runner> runners = new HashMap<>();
-    private final WakePace pace = new WakePace();
+    private final WakeRateLimiter rateLimiter = new WakeRateLimiter();
     private final FirstSteps starts;
     private boolean closed;
 
@@ -91,9 +91,9 @@ final class Fleet implements AutoCloseable {
     }
 
     /** Queues the first step of a cluster that was only protected. It comes last, unless the cluster is unhealthy or has changed. */
-    private synchronized void startLater(Runner runner, boolean well) {
+    private synchronized void startLater(Runner runner, boolean healthy) {
         if (!closed) {
-            starts.addProtected(runner.start, well);
+            starts.addProtected(runner.start, healthy);
             if (runner.changed) {
                 starts.hurry(runner.start);
             }
@@ -193,7 +193,7 @@ final class Fleet implements AutoCloseable {
                 rest.end();
                 long now = System.nanoTime();
                 Duration timer = Duration.ofNanos(Math.max(0, requeueAfter.toNanos() - (now - begin)));
-                Thread.sleep(pace.delay(key.namespace(), now, timer));
+                Thread.sleep(rateLimiter.delay(key.namespace(), now, timer));
             }
             return change.orElse(byItself);
         }

@@ -21,7 +21,7 @@ import java.util.List;
  * Copies one shard's snapshot into the store. The snapshot has every write that the primary had at {@code takenAt}, and the primary
  * owns the same slots before and after the fork.
  */
-record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brake, Progress progress) {
+record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellation cancellation, Progress progress) {
     private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(30);
     private static final int BLOCK = 512 * 1024;
     private static final List<String> NOT_DATA = List.of(
@@ -33,10 +33,10 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
             "mem_cluster_links");
 
     Manifest.Shard into(Store store, String path, String file) {
-        try (Server primary = Server.open(cluster, shard.primary());
-                Server source = Server.open(cluster, shard.source());
-                Server stream = Server.open(cluster, shard.source())) {
-            brake.guard(stream);
+        try (PodConnection primary = PodConnection.open(cluster, shard.primary());
+                PodConnection source = PodConnection.open(cluster, shard.source());
+                PodConnection stream = PodConnection.open(cluster, shard.source())) {
+            cancellation.guard(stream);
             Instant takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
             try {
                 Snapshot snapshot = fork(primary, source, stream);
@@ -70,21 +70,21 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
         }
     }
 
-    private Snapshot fork(Server primary, Server source, Server stream) throws ProtocolException {
+    private Snapshot fork(PodConnection primary, PodConnection source, PodConnection stream) throws ProtocolException {
         checkSlots(primary);
         Info before = primary.info("replication");
-        String history = before.text("master_replid");
+        String replicationId = before.text("master_replid");
         long offset = before.number("master_repl_offset");
         boolean fromReplica = !shard.source().equals(shard.primary());
         if (fromReplica) {
-            awaitOffset(source, history, offset);
+            awaitOffset(source, replicationId, offset);
         }
         ForkMemory.checkRoom(shard.source(), source.info("memory"));
         Snapshot snapshot = stream.snapshot();
         // A server may send a snapshot that it began earlier. A primary gets a new replication id with its first
         // replica.
         if (snapshot.offset() < offset
-                || (fromReplica && !snapshot.replicationId().equals(history))) {
+                || (fromReplica && !snapshot.replicationId().equals(replicationId))) {
             throw new Failure(
                     "the snapshot of pod " + shard.source().pod() + " lacks writes that its primary had before");
         }
@@ -92,7 +92,7 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
         return snapshot;
     }
 
-    private void checkSlots(Server primary) {
+    private void checkSlots(PodConnection primary) {
         if (!primary.slots().equals(slots)) {
             throw new Failure("the slots of pod " + shard.primary().pod()
                     + " changed during the backup; a backup needs slots that stay where they are");
@@ -100,14 +100,14 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
     }
 
     /** Waits until the replica has reached the offset. Offsets are comparable only after the full sync, and with the same replication id. */
-    private void awaitOffset(Server replica, String history, long offset) throws ProtocolException {
+    private void awaitOffset(PodConnection replica, String replicationId, long offset) throws ProtocolException {
         long deadline = System.nanoTime() + TIME_TO_CATCH_UP.toNanos();
         while (true) {
             Info info = replica.info("replication");
             if (!info.is("role", "slave")
                     || !info.is("master_link_status", "up")
                     || !info.is("master_sync_in_progress", "0")
-                    || !info.is("master_replid", history)) {
+                    || !info.is("master_replid", replicationId)) {
                 throw new Failure("pod " + shard.source().pod() + " is no replica in sync with pod "
                         + shard.primary().pod());
             }
@@ -122,11 +122,12 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Brake brak
         }
     }
 
-    private void copy(Snapshot snapshot, Server source, Server stream, RdbCheck check, Store.Upload upload)
+    private void copy(
+            Snapshot snapshot, PodConnection source, PodConnection stream, RdbCheck check, Store.Upload upload)
             throws IOException {
         // The connection is closed first: closing an upload may wait for the store, and the fork must not.
         try (stream;
-                MemoryWatch _ = new MemoryWatch(source, brake)) {
+                ForkMemoryWatch _ = new ForkMemoryWatch(source, cancellation)) {
             byte[] block = new byte[BLOCK];
             for (int count; (count = snapshot.readNBytes(block, 0, BLOCK)) > 0; ) {
                 check.add(block, count);

@@ -23,7 +23,7 @@ import java.util.Optional;
  * old mover can't disturb a newer mover that has killed its connections.
  */
 final class Destination implements AutoCloseable {
-    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT_AT_CLOSE = Duration.ofSeconds(2);
     private static final String IMPORT_MODE = "import-mode";
 
     /** One server. {@code primary} is the index of its shard's primary in the list of servers. */
@@ -229,7 +229,7 @@ final class Destination implements AutoCloseable {
     public synchronized void close() {
         for (Server server : mayBeInImportMode ? withImportMode : List.<Server>of()) {
             try {
-                server.connection().timeout(LAST_WORDS);
+                server.connection().timeout(TIMEOUT_AT_CLOSE);
                 server.connection().ask("CONFIG", "SET", IMPORT_MODE, "no");
             } catch (IOException e) {
                 // The next mover does it.

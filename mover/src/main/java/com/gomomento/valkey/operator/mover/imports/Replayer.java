@@ -28,7 +28,7 @@ final class Replayer {
     private final CommandTable table;
     private final boolean hasSlots;
     private final Warnings warnings;
-    private final AcrossSlots acrossSlots;
+    private final CrossSlotCommands acrossSlots;
     private int database;
 
     /** The slot of the first write since {@code MULTI}, and whether a later one had another. */
@@ -43,7 +43,7 @@ final class Replayer {
         this.table = table;
         this.hasSlots = hasSlots;
         this.warnings = warnings;
-        this.acrossSlots = new AcrossSlots(target);
+        this.acrossSlots = new CrossSlotCommands(target);
     }
 
     /** Sends the command to the target, and returns true if it was a write. */
@@ -87,7 +87,7 @@ final class Replayer {
             case "EVAL", "EVALSHA" ->
                 throw new Refusal(
                         "the source replicates scripts and not their effects; set lua-replicate-commands yes there");
-            default -> keyed(Dialect.plain(command));
+            default -> keyed(CommandRewriter.plain(command));
         }
     }
 
@@ -112,7 +112,7 @@ final class Replayer {
             target.send(slot, database, command.words());
             return;
         }
-        List<Command> parts = Dialect.split(command, keys);
+        List<Command> parts = CommandRewriter.split(command, keys);
         if (parts.isEmpty()) {
             acrossSlots.run(database, command, keys);
         }

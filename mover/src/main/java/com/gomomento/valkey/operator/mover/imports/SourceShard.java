@@ -98,7 +98,7 @@ final class SourceShard implements AutoCloseable {
     }
 
     /** Returns its INFO, and fails unless it is still a primary with the same slots, of which none is moving. */
-    Info look() throws IOException {
+    Info readInfo() throws IOException {
         Info info = Info.parse(ask("INFO").text());
         if (info.is("role", "slave")) {
             throw new Failure(
@@ -121,10 +121,10 @@ final class SourceShard implements AutoCloseable {
         return info;
     }
 
-    /** Like {@link #look}, for when the import can't go on without an answer. */
-    Info lookOrFail() {
+    /** Like {@link #readInfo}, for when the import can't go on without an answer. */
+    Info readInfoOrFail() {
         try {
-            return look();
+            return readInfo();
         } catch (IOException e) {
             throw explain(e);
         }

@@ -137,7 +137,7 @@ public final class RdbReader {
             if (e.reason() != RdbException.Reason.UNSUPPORTED) {
                 throw e;
             }
-            throw new RdbException(e.reason(), e.getMessage() + " (key " + Names.quote(name) + ")");
+            throw new RdbException(e.reason(), e.getMessage() + " (key " + Quoting.quote(name) + ")");
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 record Streams(Input in, Payload payload) {
 
-    private static final byte[] HEIR = "released-by-xnack".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CONSUMER_OF_RELEASED = "released-by-xnack".getBytes(StandardCharsets.US_ASCII);
     private static final int ID_BYTES = 16;
     private static final int MILLIS_BYTES = 8;
 
@@ -63,7 +63,7 @@ record Streams(Input in, Payload payload) {
         in.startCopying();
         boolean taken = false;
         for (long i = 0; i < consumers; i++) {
-            taken |= Arrays.equals(in.string(), HEIR);
+            taken |= Arrays.equals(in.string(), CONSUMER_OF_RELEASED);
             consumerAfterName(Types.REDIS_STREAM_5);
         }
         in.stopCopying();
@@ -73,10 +73,11 @@ record Streams(Input in, Payload payload) {
         }
         if (released > 0) {
             if (taken) {
-                throw RdbException.unsupported("entries released by XNACK and a consumer named " + Names.quote(HEIR));
+                throw RdbException.unsupported(
+                        "entries released by XNACK and a consumer named " + Quoting.quote(CONSUMER_OF_RELEASED));
             }
             payload.changeLength(countAt, (int) consumers + 1);
-            payload.addString(HEIR);
+            payload.addString(CONSUMER_OF_RELEASED);
             payload.addMillis(0); // last seen
             payload.addMillis(-1); // never active
             payload.addLength((int) released);

@@ -39,7 +39,7 @@ final class Pipeline implements AutoCloseable {
     private static final byte[] NO_TTL = ascii("0");
 
     /** Commands that are sent together, and the mark that was set before the first of them. */
-    private record Batch(long mark, List<Sent> commands) {}
+    private record Batch(long mark, List<SentCommand> commands) {}
 
     private final Primary primary;
     private final Connection connection;
@@ -55,7 +55,7 @@ final class Pipeline implements AutoCloseable {
     private volatile Optional<RuntimeException> fault = Optional.empty();
 
     private final BitSet accepted = new BitSet();
-    private List<Sent> open = new ArrayList<>();
+    private List<SentCommand> open = new ArrayList<>();
     private long openBytes;
     private long sentBytes;
     private long restoredKeys;
@@ -103,7 +103,7 @@ final class Pipeline implements AutoCloseable {
             return;
         }
         primary.requireDatabase(wanted);
-        send(new Sent.Write(SELECT), SELECT, ascii(Integer.toString(wanted)));
+        send(new SentCommand.Write(SELECT), SELECT, ascii(Integer.toString(wanted)));
         if (always || !accepted.get(wanted)) {
             await();
         }
@@ -132,10 +132,10 @@ final class Pipeline implements AutoCloseable {
             throw broken(e);
         }
         restoredKeys++;
-        written(new Sent.Restore(key), key.name().length + key.value().length() + 8 * WORD_BYTES);
+        written(new SentCommand.Restore(key), key.name().length + key.value().length() + 8 * WORD_BYTES);
     }
 
-    void send(Sent sent, byte[]... words) {
+    void send(SentCommand sent, byte[]... words) {
         check();
         try {
             connection.send(words);
@@ -151,7 +151,7 @@ final class Pipeline implements AutoCloseable {
 
     /** Sends a command behind all others, and returns its reply, which may be an error. */
     Reply ask(byte[]... words) {
-        Sent.Question question = new Sent.Question(new CompletableFuture<>());
+        SentCommand.Question question = new SentCommand.Question(new CompletableFuture<>());
         send(question, words);
         await();
         return question.reply().resultNow();
@@ -161,7 +161,7 @@ final class Pipeline implements AutoCloseable {
         return ask(RespWriter.words((Object[]) words));
     }
 
-    private void written(Sent sent, long bytes) {
+    private void written(SentCommand sent, long bytes) {
         if (open.isEmpty()) {
             synchronized (this) {
                 unanswered.add(new Batch(mark.getAsLong(), open));
@@ -214,7 +214,7 @@ final class Pipeline implements AutoCloseable {
     private void readReplies() {
         try {
             while (true) {
-                for (Sent sent : nextInFlight().commands()) {
+                for (SentCommand sent : nextInFlight().commands()) {
                     judge(sent, connection.read());
                 }
                 synchronized (this) {
@@ -240,11 +240,11 @@ final class Pipeline implements AutoCloseable {
         return unanswered.getFirst();
     }
 
-    private void judge(Sent sent, Reply reply) {
-        if (sent instanceof Sent.Question question) {
+    private void judge(SentCommand sent, Reply reply) {
+        if (sent instanceof SentCommand.Question question) {
             question.reply().complete(reply);
         } else if (reply instanceof Reply.Rejected(String line)) {
-            if (!(sent instanceof Sent.Restore && line.startsWith("BUSYKEY"))) {
+            if (!(sent instanceof SentCommand.Restore && line.startsWith("BUSYKEY"))) {
                 throw sent.rejectedBy(primary, line);
             }
             takenKeys.incrementAndGet();

@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.mover.sink;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
-import com.gomomento.valkey.operator.mover.rdb.Names;
+import com.gomomento.valkey.operator.mover.rdb.Quoting;
 import com.gomomento.valkey.operator.mover.rdb.Value;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Refusal;
@@ -128,17 +128,17 @@ public record Primary(
     public void requireRoomFor(Entry.Key key) {
         Value value = key.value();
         if (value.kind() == Value.Kind.HASH_WITH_TTLS && isValkey8()) {
-            throw new Refusal("the hash " + Names.quote(key.name()) + " has fields with a TTL, which Valkey " + version
-                    + " can't hold; use Valkey 9 or later");
+            throw new Refusal("the hash " + Quoting.quote(key.name()) + " has fields with a TTL, which Valkey "
+                    + version + " can't hold; use Valkey 9 or later");
         }
         long longest = Math.max(value.length(), key.name().length);
         if (longest > longestWord) {
-            throw new Refusal("the key " + Names.quote(key.name()) + " takes " + longest
+            throw new Refusal("the key " + Quoting.quote(key.name()) + " takes " + longest
                     + " bytes, and the servers accept " + longestWord
                     + "; raise proto-max-bulk-len and client-query-buffer-limit in spec.valkey of the ValkeyConfig");
         }
         if (longest > largestValue()) {
-            throw new Refusal("the key " + Names.quote(key.name()) + " takes " + longest
+            throw new Refusal("the key " + Quoting.quote(key.name()) + " takes " + longest
                     + " bytes, and the mover's memory holds a value of " + largestValue()
                     + " at most; give the servers more memory if they have under 512Mi, or else split the key");
         }

@@ -27,7 +27,7 @@ import java.util.function.ToIntFunction;
 public final class Target implements AutoCloseable {
 
     private final List<Pipeline> pipelines = new ArrayList<>();
-    private final List<Watch> watches = new ArrayList<>();
+    private final List<PrimaryWatch> watches = new ArrayList<>();
     private final int[] owners = new int[SlotSet.COUNT];
     private ToIntFunction<Primary> evictablePercent = _ -> 0;
     private volatile long mark;
@@ -78,7 +78,7 @@ public final class Target implements AutoCloseable {
         }
         SlotSet slots = pipeline.primary().slots().and(wanted);
         pipelines.add(pipeline);
-        watches.add(new Watch(pipeline, slots));
+        watches.add(new PrimaryWatch(pipeline, slots));
         pipeline.start();
         for (SlotRange range : slots.ranges()) {
             for (int slot = range.first(); slot <= range.last(); slot++) {
@@ -117,7 +117,7 @@ public final class Target implements AutoCloseable {
 
     /** Returns how many keys the servers have evicted since the login, as of the last {@link #verify}. */
     public long evictedKeys() {
-        return watches.stream().mapToLong(Watch::evicted).sum();
+        return watches.stream().mapToLong(PrimaryWatch::evicted).sum();
     }
 
     /**
@@ -152,14 +152,14 @@ public final class Target implements AutoCloseable {
 
     private static void send(Pipeline pipeline, int database, byte[]... words) {
         pipeline.select(database, false);
-        pipeline.send(new Sent.Write(words[0]), words);
+        pipeline.send(new SentCommand.Write(words[0]), words);
     }
 
     /** Sends a command behind all others of its shard, and returns the reply. An error reply is thrown. */
     public Reply call(int slot, int database, byte[]... words) {
         Reply reply = ask(slot, database, words);
         if (reply instanceof Reply.Rejected(String line)) {
-            throw new Sent.Write(words[0]).rejectedBy(primaryOf(slot), line);
+            throw new SentCommand.Write(words[0]).rejectedBy(primaryOf(slot), line);
         }
         return reply;
     }
@@ -214,7 +214,7 @@ public final class Target implements AutoCloseable {
     /** Returns when the replicas have all that was sent here, and {@link #verify} has passed after that. The wait is bounded. */
     public void finish() {
         verify();
-        watches.forEach(Watch::awaitReplicas);
+        watches.forEach(PrimaryWatch::awaitReplicas);
         verify();
     }
 

@@ -47,8 +47,9 @@ final class S3Clients {
         }
         Optional<URI> endpoint = spec.endpoint().map(S3Clients::endpoint);
         // A silent connection is given up early enough to try another before the store counts as stalled.
-        UrlConnectionHttpClient.Builder http =
-                UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(Limits.STALL.dividedBy(2));
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(CONNECT)
+                .socketTimeout(StoreLimits.STALL.dividedBy(2));
         if (spec.caFile().isPresent()) {
             TrustManager[] trust = trust(spec.caFile().get(), spec.caSecret().orElse(""));
             http.tlsTrustManagersProvider(() -> trust);

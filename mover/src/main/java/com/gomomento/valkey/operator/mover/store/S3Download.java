@@ -17,7 +17,7 @@ final class S3Download extends InputStream {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     /** How long a read is retried. It is shorter than the limit for a stall, so that the user gets the real reason. */
-    private static final Duration PATIENCE = Limits.STALL.multipliedBy(3).dividedBy(4);
+    private static final Duration PATIENCE = StoreLimits.STALL.multipliedBy(3).dividedBy(4);
 
     private final S3Store store;
     private final String path;
@@ -93,7 +93,7 @@ final class S3Download extends InputStream {
         try {
             Thread.sleep(PAUSE);
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw StoreCalls.interrupted(e);
         }
         body = store.client()
                 .getObject(get -> get.bucket(store.bucket())

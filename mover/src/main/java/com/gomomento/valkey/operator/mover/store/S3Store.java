@@ -34,7 +34,7 @@ final class S3Store implements Store {
     }
 
     String key(String path) {
-        return Limits.below(spec.prefix().isEmpty() ? path : spec.prefix() + "/" + path);
+        return StoreLimits.below(spec.prefix().isEmpty() ? path : spec.prefix() + "/" + path);
     }
 
     @Override
@@ -60,14 +60,15 @@ final class S3Store implements Store {
 
     @Override
     public InputStream read(String path) {
-        return call("read", path, () -> S3Download.open(this, path)).orElseThrow(() -> Limits.missing(location(path)));
+        return call("read", path, () -> S3Download.open(this, path))
+                .orElseThrow(() -> StoreLimits.missing(location(path)));
     }
 
     @Override
     public Optional<byte[]> readSmall(String path) {
         return call("read", path, () -> S3Download.open(this, path)).map(download -> {
             try (download) {
-                return Limits.readSmall(download, location(path));
+                return StoreLimits.readSmall(download, location(path));
             } catch (IOException e) {
                 throw failure("read", path, e);
             }

@@ -19,14 +19,14 @@ import software.amazon.awssdk.services.s3.model.UploadPartResponse;
 /** Sends parts while the next one fills. A part stays in memory until the store has it, so that the SDK can send it again. */
 final class S3Upload implements Store.Upload {
     static final int MOST_PARTS = 10_000;
-    private static final int SMALLEST_PART = 8 * Limits.MIB;
-    private static final int LARGEST_PART = 256 * Limits.MIB;
+    private static final int SMALLEST_PART = 8 * StoreLimits.MIB;
+    private static final int LARGEST_PART = 256 * StoreLimits.MIB;
 
     /** The memory for parts that are being sent. One part is always allowed, unless the heap is small. */
-    private static final int MEMORY = 32 * Limits.MIB;
+    private static final int MEMORY = 32 * StoreLimits.MIB;
 
     /** A mover with the size of a small server has room for only one part, so it sends each before it fills the next. */
-    private static final boolean SMALL_HEAP = Runtime.getRuntime().maxMemory() < 88 * Limits.MIB;
+    private static final boolean SMALL_HEAP = Runtime.getRuntime().maxMemory() < 88 * StoreLimits.MIB;
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Sending(byte[] buffer, Future<CompletedPart> answer) {}
@@ -34,7 +34,7 @@ final class S3Upload implements Store.Upload {
     private final S3Store store;
     private final String path;
     private final long expectedBytes;
-    private final ExecutorService threads = Executors.newCachedThreadPool(Calls.THREADS);
+    private final ExecutorService threads = Executors.newCachedThreadPool(StoreCalls.THREADS);
     private final Deque<Sending> sending = new ArrayDeque<>();
     private final List<CompletedPart> sent = new ArrayList<>();
     private String uploadId = "";
@@ -52,7 +52,7 @@ final class S3Upload implements Store.Upload {
 
     /** Some stores demand parts of one size, so they grow only when a file gets much larger than expected. Numbers begin at 1. */
     static int partSize(int number, long expectedBytes) {
-        long even = Math.max(SMALLEST_PART, Math.ceilDiv(expectedBytes / 2500, Limits.MIB) * Limits.MIB);
+        long even = Math.max(SMALLEST_PART, Math.ceilDiv(expectedBytes / 2500, StoreLimits.MIB) * StoreLimits.MIB);
         int doublings = number <= MOST_PARTS / 2 ? 0 : Math.ceilDiv(number - MOST_PARTS / 2, 200);
         return (int) Math.min(LARGEST_PART, Math.min(even, LARGEST_PART) << doublings);
     }
@@ -144,7 +144,7 @@ final class S3Upload implements Store.Upload {
 
     private byte[] awaitOldest() {
         Sending oldest = sending.remove();
-        sent.add(Calls.await(store.location(path), oldest.answer(), Limits.STALL));
+        sent.add(StoreCalls.await(store.location(path), oldest.answer(), StoreLimits.STALL));
         return oldest.buffer();
     }
 
@@ -179,11 +179,11 @@ final class S3Upload implements Store.Upload {
         closed = true;
         threads.shutdownNow();
         try {
-            if (!threads.awaitTermination(Limits.STALL.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!threads.awaitTermination(StoreLimits.STALL.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw store.failure("written", path, new IOException("a part is still on its way"));
             }
         } catch (InterruptedException e) {
-            throw Calls.interrupted(e);
+            throw StoreCalls.interrupted(e);
         }
         // Some stores list an upload only by its whole key, so the search for unfinished ones would miss it.
         if (!completed && !uploadId.isEmpty()) {

@@ -35,7 +35,7 @@ final class VolumeStore implements Store {
 
     @Override
     public String location(String path) {
-        return "volume " + spec.claimName() + ":/" + Limits.below(path);
+        return "volume " + spec.claimName() + ":/" + StoreLimits.below(path);
     }
 
     @Override
@@ -53,7 +53,7 @@ final class VolumeStore implements Store {
     @Override
     public InputStream read(String path) {
         if (size(path).isEmpty()) {
-            throw Limits.missing(location(path));
+            throw StoreLimits.missing(location(path));
         }
         try {
             return Files.newInputStream(resolve(path));
@@ -65,7 +65,7 @@ final class VolumeStore implements Store {
     @Override
     public Optional<byte[]> readSmall(String path) {
         try (InputStream in = Files.newInputStream(resolve(path))) {
-            return Optional.of(Limits.readSmall(in, location(path)));
+            return Optional.of(StoreLimits.readSmall(in, location(path)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -166,7 +166,7 @@ final class VolumeStore implements Store {
     public void deleteIfEmpty(String folder) {
         try {
             Path path = resolve(folder);
-            if (!Limits.below(folder).isEmpty() && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            if (!StoreLimits.below(folder).isEmpty() && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
                 Files.delete(path);
             }
         } catch (IOException e) {
@@ -185,10 +185,10 @@ final class VolumeStore implements Store {
             throw new Failure("the volume " + spec.claimName() + " is not mounted at " + spec.path());
         }
         Path root = spec.path().toRealPath();
-        Path file = root.resolve(Limits.below(path));
+        Path file = root.resolve(StoreLimits.below(path));
         for (Path known = file; !known.equals(root); known = parent(known)) {
             if (Files.isSymbolicLink(known) && !known.toRealPath().startsWith(root)) {
-                throw Limits.outside(path);
+                throw StoreLimits.outside(path);
             }
         }
         return file;

@@ -17,7 +17,7 @@ import java.util.function.Function;
 /** Writes a file under a temporary name, syncs it, and then renames it. */
 final class VolumeUpload implements Store.Upload {
     /** Pages that are not on the disk yet count against the pod's memory limit. */
-    private static final long SYNC_EVERY = 32L * Limits.MIB;
+    private static final long SYNC_EVERY = 32L * StoreLimits.MIB;
 
     private final Path file;
     private final Path partial;
@@ -48,7 +48,7 @@ final class VolumeUpload implements Store.Upload {
                     channel.force(false);
                     return true;
                 });
-                Calls.THREADS.newThread(next).start();
+                StoreCalls.THREADS.newThread(next).start();
                 syncing = next;
                 unsynced = 0;
             }

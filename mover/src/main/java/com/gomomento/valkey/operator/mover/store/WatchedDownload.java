@@ -13,11 +13,11 @@ import java.util.concurrent.Future;
 /** Reads ahead of its caller from the first read on, so that neither waits for the other after each block. */
 final class WatchedDownload extends InputStream {
     private static final int BLOCKS = 4;
-    private static final int BLOCK = Limits.MIB / 2;
+    private static final int BLOCK = StoreLimits.MIB / 2;
 
     private final String location;
     private final InputStream in;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Calls.THREADS);
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(StoreCalls.THREADS);
     private final Deque<Future<ByteBuffer>> reads = new ConcurrentLinkedDeque<>();
     private ByteBuffer block = ByteBuffer.allocate(0);
 
@@ -49,7 +49,7 @@ final class WatchedDownload extends InputStream {
                 reads.add(thread.submit(() -> ByteBuffer.wrap(bytes, 0, in.readNBytes(bytes, 0, BLOCK))));
             }
             // A read that failed stays, so that no later one skips its bytes.
-            block = Calls.await(location, reads.element(), Limits.STALL);
+            block = StoreCalls.await(location, reads.element(), StoreLimits.STALL);
             reads.remove();
         }
         return block.hasRemaining();

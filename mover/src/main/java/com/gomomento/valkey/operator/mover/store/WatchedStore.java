@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
  */
 final class WatchedStore implements Store {
     private final Store store;
-    private final ExecutorService threads = Executors.newCachedThreadPool(Calls.THREADS);
+    private final ExecutorService threads = Executors.newCachedThreadPool(StoreCalls.THREADS);
 
     WatchedStore(Store store) {
         this.store = store;
@@ -86,10 +86,10 @@ final class WatchedStore implements Store {
     }
 
     private void run(String path, Runnable action) {
-        Calls.awaitWhole(location(path), threads.submit(action, true));
+        StoreCalls.awaitWhole(location(path), threads.submit(action, true));
     }
 
     private <T> T call(String path, Callable<T> action) {
-        return Calls.awaitWhole(location(path), threads.submit(action));
+        return StoreCalls.awaitWhole(location(path), threads.submit(action));
     }
 }

@@ -12,11 +12,11 @@ final class WatchedUpload implements Store.Upload {
     private static final int BLOCKS = 8;
 
     /** S3 may take minutes to join the parts of a large file. */
-    private static final Duration COMPLETION = Limits.STALL.multipliedBy(10);
+    private static final Duration COMPLETION = StoreLimits.STALL.multipliedBy(10);
 
     private final String location;
     private final Store.Upload upload;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Calls.THREADS);
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(StoreCalls.THREADS);
     private final Deque<Future<byte[]>> writes = new ArrayDeque<>();
 
     /** Only the writing thread uses it. */
@@ -44,7 +44,7 @@ final class WatchedUpload implements Store.Upload {
 
     /** A write that failed stays, so that the file can't be completed without it. */
     private byte[] awaitOldest() {
-        byte[] block = Calls.await(location, writes.element(), Limits.STALL);
+        byte[] block = StoreCalls.await(location, writes.element(), StoreLimits.STALL);
         writes.remove();
         return block;
     }
@@ -54,7 +54,7 @@ final class WatchedUpload implements Store.Upload {
         while (!writes.isEmpty()) {
             awaitOldest();
         }
-        Calls.await(location, thread.submit(upload::complete, true), COMPLETION);
+        StoreCalls.await(location, thread.submit(upload::complete, true), COMPLETION);
     }
 
     @Override
@@ -62,6 +62,6 @@ final class WatchedUpload implements Store.Upload {
         writes.reversed().forEach(write -> write.cancel(true));
         Future<Boolean> closed = thread.submit(upload::close, true);
         thread.shutdown();
-        Calls.awaitWhole(location, closed);
+        StoreCalls.awaitWhole(location, closed);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param base the data at the last rewrite
  * @param increments the commands since then, the oldest file first
  */
-record AofManifest(Optional<Part> base, List<Part> increments) {
+record AofManifest(Optional<VolumeFile> base, List<VolumeFile> increments) {
 
     static final String NAME = VolumeDirectives.FILE + ".manifest";
 
@@ -24,13 +24,13 @@ record AofManifest(Optional<Part> base, List<Part> increments) {
     private static final int MOST_BYTES = 1 << 20;
 
     /** Reads a manifest, and finds its files in {@code folder}. The server replaces it atomically, so it is never torn. */
-    static AofManifest read(Part manifest, Map<String, Part> folder) throws IOException, Damage {
+    static AofManifest read(VolumeFile manifest, Map<String, VolumeFile> folder) throws IOException, Damage {
         String text = new String(manifest.read(0, MOST_BYTES), StandardCharsets.ISO_8859_1);
         if (manifest.bytes() > MOST_BYTES || !text.endsWith("\n")) {
             throw wrongAt(text.lastIndexOf('\n') + 1);
         }
-        Optional<Part> base = Optional.empty();
-        List<Part> increments = new ArrayList<>();
+        Optional<VolumeFile> base = Optional.empty();
+        List<VolumeFile> increments = new ArrayList<>();
         long lastNumber = 0;
         for (int offset = 0; offset < text.length(); offset = text.indexOf('\n', offset) + 1) {
             if (text.charAt(offset) == '#') {
@@ -65,10 +65,10 @@ record AofManifest(Optional<Part> base, List<Part> increments) {
     }
 
     /** Returns the base, and then the increments. */
-    List<Part> parts() {
-        List<Part> parts = new ArrayList<>(increments);
-        base.ifPresent(parts::addFirst);
-        return parts;
+    List<VolumeFile> files() {
+        List<VolumeFile> files = new ArrayList<>(increments);
+        base.ifPresent(files::addFirst);
+        return files;
     }
 
     private static Map<String, String> pairs(String line) {
@@ -88,12 +88,12 @@ record AofManifest(Optional<Part> base, List<Part> increments) {
         }
     }
 
-    private static Part find(String name, Map<String, Part> folder) throws Damage {
-        Part part = folder.get(name);
-        if (part == null) {
+    private static VolumeFile find(String name, Map<String, VolumeFile> folder) throws Damage {
+        VolumeFile file = folder.get(name);
+        if (file == null) {
             throw new Damage(name + " is missing");
         }
-        return part;
+        return file;
     }
 
     private static Damage wrongAt(int offset) {

@@ -25,7 +25,7 @@ final class BaseFile {
     private BaseFile() {}
 
     /** Throws if the file does not begin and end like a base. With {@code aof-use-rdb-preamble no}, a base consists of commands. */
-    static void check(Part base) throws IOException, Damage {
+    static void check(VolumeFile base) throws IOException, Damage {
         String head = new String(base.read(0, HEADER), StandardCharsets.ISO_8859_1);
         boolean whole;
         if (isSnapshot(head)) {
@@ -43,7 +43,7 @@ final class BaseFile {
     }
 
     /** True for the base without data that a server writes at its first start. */
-    static boolean isFirst(Part base) throws IOException {
+    static boolean isFirst(VolumeFile base) throws IOException {
         if (AofManifest.numberOf(base.name()) != 1 || base.bytes() > LONGEST_EMPTY) {
             return false;
         }
@@ -60,7 +60,7 @@ final class BaseFile {
     }
 
     /** Returns the version of the server that wrote a base; empty if the base does not say. It is the first property of a snapshot. */
-    static Optional<String> writtenBy(Part base) throws IOException {
+    static Optional<String> writtenBy(VolumeFile base) throws IOException {
         String text = new String(base.read(0, LONGEST_EMPTY), StandardCharsets.ISO_8859_1);
         if (!isSnapshot(text) || !text.startsWith(VERSION_PROPERTY, HEADER)) {
             return Optional.empty();

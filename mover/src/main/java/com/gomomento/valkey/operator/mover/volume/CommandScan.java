@@ -23,8 +23,8 @@ final class CommandScan {
     private static final long EXEC = 0x65786563L;
     private static final long SELECT = 0x73656c656374L;
 
-    private final RandomAccessFile file;
-    private final Part part;
+    private final RandomAccessFile in;
+    private final VolumeFile file;
     private final long size;
     private final byte[] buffer = new byte[1 << 16];
 
@@ -47,10 +47,10 @@ final class CommandScan {
     private boolean hasCommandAfterHole;
     private long powerCutAt = END;
 
-    private CommandScan(RandomAccessFile file, Part part) {
+    private CommandScan(RandomAccessFile in, VolumeFile file) {
+        this.in = in;
         this.file = file;
-        this.part = part;
-        this.size = part.bytes();
+        this.size = file.bytes();
     }
 
     /**
@@ -67,18 +67,18 @@ final class CommandScan {
      * Scans the increments as one log. There are several while a rewrite runs. When that begins, the server syncs the previous file in the
      * background, so this one can be torn too. Then nothing in the later files was synced.
      */
-    static Result of(List<Part> increments) throws IOException, Damage {
+    static Result of(List<VolumeFile> increments) throws IOException, Damage {
         long later = 0;
-        for (Part part : increments) {
-            later += part.bytes();
+        for (VolumeFile file : increments) {
+            later += file.bytes();
         }
         boolean hasData = false;
         boolean hasTransactions = false;
         List<Hole> holes = new ArrayList<>();
-        for (Part part : increments) {
-            later -= part.bytes();
-            try (RandomAccessFile file = new RandomAccessFile(part.path().toFile(), "r")) {
-                CommandScan scan = new CommandScan(file, part);
+        for (VolumeFile file : increments) {
+            later -= file.bytes();
+            try (RandomAccessFile in = new RandomAccessFile(file.path().toFile(), "r")) {
+                CommandScan scan = new CommandScan(in, file);
                 do {
                     scan.commands();
                 } while (scan.passesHole());
@@ -89,9 +89,9 @@ final class CommandScan {
                 }
                 hasData |= scan.hasData;
                 hasTransactions |= scan.hasTransactions;
-                if (scan.whole < part.bytes()) {
+                if (scan.whole < file.bytes()) {
                     scan.checkTorn(later);
-                    return new Result(part.bytes() - scan.whole + later, hasData, hasTransactions, holes);
+                    return new Result(file.bytes() - scan.whole + later, hasData, hasTransactions, holes);
                 }
             }
         }
@@ -137,12 +137,12 @@ final class CommandScan {
         long to = skipZeros();
         boolean goesOn = to > from && to % SECTOR == 0 && (peek() == '#' ? annotation() : command() >= 0);
         if (goesOn && hasCommandAfterHole) {
-            throw new Damage(part.name() + " lacks commands before byte " + to + ", because its disk was full twice");
+            throw new Damage(file.name() + " lacks commands before byte " + to + ", because its disk was full twice");
         }
         boolean isHole = goesOn && from == whole && from != powerCutAt;
         if (isHole) {
             hadDataBeforeHole = holes.isEmpty() ? hasData : hadDataBeforeHole;
-            holes.add(new Hole(part, from, to));
+            holes.add(new Hole(file, from, to));
         }
         moveTo(isHole ? to : from);
         return isHole;
@@ -216,7 +216,7 @@ final class CommandScan {
         skipZeros();
         boolean unwritten = peek() == END || (offset() > stop && offset() % SECTOR == 0);
         if (!unwritten || size - offset() + laterBytes > MOST_UNSYNCED) {
-            throw new Damage(part.name() + " is wrong at byte " + stop);
+            throw new Damage(file.name() + " is wrong at byte " + stop);
         }
     }
 
@@ -247,8 +247,8 @@ final class CommandScan {
     private int refill() throws IOException {
         moveTo(offset());
         limit = (int) Math.min(buffer.length, size - start);
-        file.seek(start);
-        file.readFully(buffer, 0, limit);
+        in.seek(start);
+        in.readFully(buffer, 0, limit);
         return limit == 0 ? END : buffer[0] & 0xFF;
     }
 

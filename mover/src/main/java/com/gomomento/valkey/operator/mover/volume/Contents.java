@@ -31,20 +31,20 @@ final class Contents {
     private static final int LONGEST_DETAIL = 200;
 
     private final Path dir;
-    private final SortedMap<String, Part> top;
-    private final SortedMap<String, Part> folder;
+    private final SortedMap<String, VolumeFile> top;
+    private final SortedMap<String, VolumeFile> folder;
     private final String nodes;
 
     /** Lists the server's {@code dir}. */
     Contents(Path dir) throws IOException {
         this.dir = dir;
-        top = Part.list(dir);
-        Path parts = dir.resolve(VolumeDirectives.FOLDER);
-        folder = Files.notExists(parts) ? new TreeMap<>() : Part.list(parts);
-        Part file = top.get(NodesFile.NAME);
-        nodes = file == null || file.bytes() > LONGEST_NODES
+        top = VolumeFile.list(dir);
+        Path aofFolder = dir.resolve(VolumeDirectives.FOLDER);
+        folder = Files.notExists(aofFolder) ? new TreeMap<>() : VolumeFile.list(aofFolder);
+        VolumeFile nodesConf = top.get(NodesFile.NAME);
+        nodes = nodesConf == null || nodesConf.bytes() > LONGEST_NODES
                 ? ""
-                : new String(file.read(0, LONGEST_NODES), StandardCharsets.ISO_8859_1);
+                : new String(nodesConf.read(0, LONGEST_NODES), StandardCharsets.ISO_8859_1);
     }
 
     /** Scans the files. */
@@ -58,8 +58,8 @@ final class Contents {
                     && (manifest.base().isEmpty()
                             || BaseFile.isFirst(manifest.base().get()));
             State state = blank ? State.BLANK : syncSigns(manifest).isEmpty() ? State.COMPLETE : State.OUTDATED;
-            for (Part part : leftovers(manifest)) {
-                free += part.bytes();
+            for (VolumeFile file : leftovers(manifest)) {
+                free += file.bytes();
             }
             Optional<String> version = manifest.base().isPresent()
                     ? BaseFile.writtenBy(manifest.base().get())
@@ -69,7 +69,7 @@ final class Contents {
                     "",
                     known,
                     // A rewrite that ends late gives the base a time that is newer than its data.
-                    lastChange(manifest.increments().isEmpty() ? manifest.parts() : manifest.increments()),
+                    lastChange(manifest.increments().isEmpty() ? manifest.files() : manifest.increments()),
                     scan.tornBytes(),
                     free,
                     stamp(),
@@ -89,42 +89,42 @@ final class Contents {
 
     /** Returns the files that a server would load, after the checks that need no scan. */
     AofManifest manifest() throws IOException, Damage {
-        Part file = folder.get(AofManifest.NAME);
-        if (file != null) {
-            AofManifest manifest = AofManifest.read(file, folder);
+        VolumeFile manifestFile = folder.get(AofManifest.NAME);
+        if (manifestFile != null) {
+            AofManifest manifest = AofManifest.read(manifestFile, folder);
             if (manifest.base().isPresent()) {
                 BaseFile.check(manifest.base().get());
             }
             return manifest;
         }
-        List<Part> traces = new ArrayList<>(folder.values());
-        for (Part part : top.values()) {
-            if (part.name().equals(SNAPSHOT) || part.name().equals(VolumeDirectives.FILE)) {
-                traces.add(part);
+        List<VolumeFile> traces = new ArrayList<>(folder.values());
+        for (VolumeFile file : top.values()) {
+            if (file.name().equals(SNAPSHOT) || file.name().equals(VolumeDirectives.FILE)) {
+                traces.add(file);
             }
         }
-        for (Part part : traces) {
+        for (VolumeFile file : traces) {
             // A server that is killed during its first start leaves an empty base, and perhaps a temporary manifest.
-            if (part.bytes() > 0 && !part.name().equals(TEMPORARY + AofManifest.NAME) && !BaseFile.isFirst(part)) {
-                throw new Damage(AofManifest.NAME + " is missing, but " + part.name() + " has data");
+            if (file.bytes() > 0 && !file.name().equals(TEMPORARY + AofManifest.NAME) && !BaseFile.isFirst(file)) {
+                throw new Damage(AofManifest.NAME + " is missing, but " + file.name() + " has data");
             }
         }
         return AofManifest.NONE;
     }
 
     /** Returns the leftovers that show that the server had newer data from a full sync than the manifest lists. */
-    List<Part> syncSigns(AofManifest manifest) {
-        List<Part> signs = new ArrayList<>();
-        Part afterSync = folder.get(AFTER_SYNC);
+    List<VolumeFile> syncSigns(AofManifest manifest) {
+        List<VolumeFile> signs = new ArrayList<>();
+        VolumeFile afterSync = folder.get(AFTER_SYNC);
         // A later sync that needs no rewrite leaves the file of an interrupted one behind.
-        if (afterSync != null && !afterSync.changedAt().isBefore(lastChange(manifest.parts()))) {
+        if (afterSync != null && !afterSync.changedAt().isBefore(lastChange(manifest.files()))) {
             signs.add(afterSync);
         }
         // A rewrite ends by renaming its files, and then replaces the manifest. An ordinary one has listed a second
         // increment before.
-        List<Part> increments = manifest.increments();
-        List<Part> newBases = newer(".base.", manifest.base());
-        List<Part> newIncrements =
+        List<VolumeFile> increments = manifest.increments();
+        List<VolumeFile> newBases = newer(".base.", manifest.base());
+        List<VolumeFile> newIncrements =
                 newer(".incr.", increments.isEmpty() ? Optional.empty() : Optional.of(increments.getLast()));
         if (!newBases.isEmpty() && (increments.size() < 2 || !newIncrements.isEmpty())) {
             signs.addAll(newIncrements);
@@ -133,50 +133,50 @@ final class Contents {
         return signs;
     }
 
-    private List<Part> newer(String kind, Optional<Part> listed) {
+    private List<VolumeFile> newer(String kind, Optional<VolumeFile> listed) {
         long number = listed.isPresent() ? AofManifest.numberOf(listed.get().name()) : 0;
-        List<Part> newer = new ArrayList<>();
-        for (Part part : folder.values()) {
-            if (part.name().contains(kind) && AofManifest.numberOf(part.name()) > number) {
-                newer.add(part);
+        List<VolumeFile> newer = new ArrayList<>();
+        for (VolumeFile file : folder.values()) {
+            if (file.name().contains(kind) && AofManifest.numberOf(file.name()) > number) {
+                newer.add(file);
             }
         }
         return newer;
     }
 
     /** Returns the files that a server has written and will never read. */
-    List<Part> leftovers(AofManifest manifest) {
-        List<Part> leftovers = new ArrayList<>();
-        for (Part part : top.values()) {
-            String name = part.name();
+    List<VolumeFile> leftovers(AofManifest manifest) {
+        List<VolumeFile> leftovers = new ArrayList<>();
+        for (VolumeFile file : top.values()) {
+            String name = file.name();
             if (name.startsWith(TEMPORARY) || name.equals(SNAPSHOT) || name.startsWith(NodesFile.NAME + ".tmp")) {
-                leftovers.add(part);
+                leftovers.add(file);
             }
         }
-        SortedMap<String, Part> unlisted = new TreeMap<>(folder);
-        for (Part part : manifest.parts()) {
-            unlisted.remove(part.name());
+        SortedMap<String, VolumeFile> unlisted = new TreeMap<>(folder);
+        for (VolumeFile file : manifest.files()) {
+            unlisted.remove(file.name());
         }
-        for (Part part : unlisted.values()) {
-            if (part.name().startsWith(TEMPORARY) || AofManifest.numberOf(part.name()) > 0) {
-                leftovers.add(part);
+        for (VolumeFile file : unlisted.values()) {
+            if (file.name().startsWith(TEMPORARY) || AofManifest.numberOf(file.name()) > 0) {
+                leftovers.add(file);
             }
         }
         return leftovers;
     }
 
     /** Returns the files that earlier starts have left. */
-    List<Part> markers() {
+    List<VolumeFile> markers() {
         return List.copyOf(top.subMap(MARKER, MARKER + Character.MAX_VALUE).values());
     }
 
     /** Returns {@link Reading#stamp}. It is an FNV-1a hash, because it only guards against accidents, and SHA-256 is slow to load. */
     String stamp() {
         StringBuilder all = new StringBuilder(nodes);
-        List<Part> parts = new ArrayList<>(folder.values());
-        parts.addAll(markers());
-        for (Part part : parts) {
-            all.append('/').append(part.name()).append('/').append(part.bytes());
+        List<VolumeFile> files = new ArrayList<>(folder.values());
+        files.addAll(markers());
+        for (VolumeFile file : files) {
+            all.append('/').append(file.name()).append('/').append(file.bytes());
         }
         long hash = 0xcbf29ce484222325L;
         for (int i = 0; i < all.length(); i++) {
@@ -185,10 +185,10 @@ final class Contents {
         return HexFormat.of().toHexDigits(hash);
     }
 
-    private static Instant lastChange(List<Part> parts) {
+    private static Instant lastChange(List<VolumeFile> files) {
         Instant last = Instant.EPOCH;
-        for (Part part : parts) {
-            last = part.changedAt().isAfter(last) ? part.changedAt() : last;
+        for (VolumeFile file : files) {
+            last = file.changedAt().isAfter(last) ? file.changedAt() : last;
         }
         return last;
     }

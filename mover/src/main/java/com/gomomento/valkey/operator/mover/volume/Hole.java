@@ -15,28 +15,28 @@ import java.io.RandomAccessFile;
  * @param from the offset of the first zero
  * @param to the offset of the next command, where a sector begins
  */
-record Hole(Part part, long from, long to) {
+record Hole(VolumeFile file, long from, long to) {
 
     private static final int SHORTEST_LINE = "#\r\n".length();
 
     /** Overwrites the zeros with annotations, which a server skips. Each ends with a sector, so a hole that is half filled is still a hole. */
     void fill() throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(part.path().toFile(), "rw")) {
+        try (RandomAccessFile out = new RandomAccessFile(file.path().toFile(), "rw")) {
             if (to - from < SHORTEST_LINE) {
                 // The next line takes the room: as a longer annotation, or with leading zeros in its number of words.
-                file.seek(to);
-                String line = file.read() == '#' ? "#".repeat((int) (to - from)) : "*" + "0".repeat((int) (to - from));
-                file.seek(from);
-                file.write(line.getBytes(US_ASCII));
+                out.seek(to);
+                String line = out.read() == '#' ? "#".repeat((int) (to - from)) : "*" + "0".repeat((int) (to - from));
+                out.seek(from);
+                out.write(line.getBytes(US_ASCII));
             } else {
-                file.seek(from);
-                for (long at = from; at < to; at = file.getFilePointer()) {
+                out.seek(from);
+                for (long at = from; at < to; at = out.getFilePointer()) {
                     long end = Math.ceilDiv(at + SHORTEST_LINE, CommandScan.SECTOR) * CommandScan.SECTOR;
-                    file.write(("#" + " ".repeat((int) (end - at) - SHORTEST_LINE) + "\r\n").getBytes(US_ASCII));
+                    out.write(("#" + " ".repeat((int) (end - at) - SHORTEST_LINE) + "\r\n").getBytes(US_ASCII));
                 }
             }
-            part.keepTime();
-            file.getFD().sync();
+            file.keepTime();
+            out.getFD().sync();
         }
     }
 }

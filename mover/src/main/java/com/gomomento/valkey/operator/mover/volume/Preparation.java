@@ -31,39 +31,39 @@ final class Preparation {
 
     private Preparation() {}
 
-    static void run(Path dir, Start start, ClusterMode mode) throws IOException, Refusal {
+    static void run(Path dir, Start start, ClusterMode mode) throws IOException, VolumeRefusal {
         Contents contents = new Contents(dir);
         if (!contents.stamp().equals(start.stamp())) {
-            throw new Refusal(CHANGED);
+            throw new VolumeRefusal(CHANGED);
         }
         try {
             prepare(dir, start, mode, contents, manifest(contents, start));
         } catch (Damage damage) {
-            throw new Refusal("no server can start on the volume, because " + damage.clause());
+            throw new VolumeRefusal("no server can start on the volume, because " + damage.clause());
         }
     }
 
     private static void prepare(Path dir, Start start, ClusterMode mode, Contents contents, AofManifest manifest)
-            throws IOException, Refusal, Damage {
+            throws IOException, VolumeRefusal, Damage {
         CommandScan.Result scan = CommandScan.of(manifest.increments());
         // An earlier release, which took a hole for a torn end, may have read the volume.
         if (!scan.holes().isEmpty() && scan.tornBytes() != start.tornBytes()) {
-            throw new Refusal(CHANGED);
+            throw new VolumeRefusal(CHANGED);
         }
 
         // Room comes first, because the disk may be full. The signs of a full sync keep their names until the volume is
         // the shard's.
-        List<Part> signs = contents.syncSigns(manifest);
+        List<VolumeFile> signs = contents.syncSigns(manifest);
         Set<Path> kept = new HashSet<>();
-        for (Part sign : signs) {
+        for (VolumeFile sign : signs) {
             kept.add(sign.path());
         }
-        for (Part part : contents.leftovers(manifest)) {
-            if (!kept.contains(part.path())) {
-                Files.deleteIfExists(part.path());
+        for (VolumeFile file : contents.leftovers(manifest)) {
+            if (!kept.contains(file.path())) {
+                Files.deleteIfExists(file.path());
             }
         }
-        for (Part sign : signs) {
+        for (VolumeFile sign : signs) {
             shorten(sign, 0);
         }
         mark(dir, contents);
@@ -75,64 +75,64 @@ final class Preparation {
             replace(dir.resolve(NodesFile.NAME), contents.nodesFile().textFor(start));
         }
         sync(dir);
-        for (Part sign : signs) {
+        for (VolumeFile sign : signs) {
             Files.delete(sign.path());
             sync(sign.path().resolveSibling("."));
         }
     }
 
-    private static AofManifest manifest(Contents contents, Start start) throws IOException, Refusal, Damage {
+    private static AofManifest manifest(Contents contents, Start start) throws IOException, VolumeRefusal, Damage {
         AofManifest manifest = contents.manifest();
         long bytes = 0;
-        for (Part part : manifest.increments()) {
-            bytes += part.bytes();
+        for (VolumeFile file : manifest.increments()) {
+            bytes += file.bytes();
         }
         if (start.tornBytes() > bytes) {
-            throw new Refusal(CHANGED);
+            throw new VolumeRefusal(CHANGED);
         }
         return manifest;
     }
 
     /** Changes the stamp. Of two pods that start from the same reading, only one can create the file. */
-    private static void mark(Path dir, Contents contents) throws IOException, Refusal {
+    private static void mark(Path dir, Contents contents) throws IOException, VolumeRefusal {
         try {
             Files.createFile(dir.resolve(Contents.MARKER + contents.stamp()));
         } catch (FileAlreadyExistsException e) {
-            throw new Refusal(CHANGED);
+            throw new VolumeRefusal(CHANGED);
         }
-        for (Part marker : contents.markers()) {
+        for (VolumeFile marker : contents.markers()) {
             Files.deleteIfExists(marker.path());
         }
     }
 
     /** Begins with the last file, so that no command ever follows a gap. */
-    private static void cut(List<Part> increments, long tornBytes) throws IOException {
+    private static void cut(List<VolumeFile> increments, long tornBytes) throws IOException {
         long left = tornBytes;
-        for (Part part : increments.reversed()) {
-            long bytes = Math.min(left, part.bytes());
+        for (VolumeFile file : increments.reversed()) {
+            long bytes = Math.min(left, file.bytes());
             if (bytes > 0) {
-                shorten(part, part.bytes() - bytes);
+                shorten(file, file.bytes() - bytes);
             }
             left -= bytes;
         }
     }
 
-    private static void shorten(Part part, long bytes) throws IOException {
-        try (FileChannel file = FileChannel.open(part.path(), WRITE)) {
-            file.truncate(bytes);
-            part.keepTime();
-            file.force(true);
+    private static void shorten(VolumeFile file, long bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(file.path(), WRITE)) {
+            channel.truncate(bytes);
+            file.keepTime();
+            channel.force(true);
         }
     }
 
     private static void replace(Path path, String text) throws IOException {
         Path temporary = path.resolveSibling(NodesFile.NAME + ".tmp");
-        try (FileChannel file = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
+        try (FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
             ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1));
             while (bytes.hasRemaining()) {
-                file.write(bytes);
+                channel.write(bytes);
             }
-            file.force(true);
+            channel.force(true);
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     }

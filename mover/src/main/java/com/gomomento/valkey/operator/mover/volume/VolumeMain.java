@@ -44,7 +44,7 @@ public final class VolumeMain {
         try {
             result = command(arguments);
             code = 0;
-        } catch (Refusal e) {
+        } catch (VolumeRefusal e) {
             result = String.valueOf(e.getMessage());
         } catch (IOException e) {
             result = sentence(e);
@@ -65,12 +65,12 @@ public final class VolumeMain {
         return code;
     }
 
-    private static String command(String[] arguments) throws IOException, Refusal {
+    private static String command(String[] arguments) throws IOException, VolumeRefusal {
         if (arguments.length == 3 && arguments[0].equals("read")) {
             String text = new Contents(Path.of(arguments[1])).read().text();
             if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST_RESULT) {
                 // To leave some out would lose the keys that have moved.
-                throw new Refusal(
+                throw new VolumeRefusal(
                         "the volume's nodes.conf has too many open slots to report, so start from another volume or a backup");
             }
             return text;
@@ -79,7 +79,7 @@ public final class VolumeMain {
             ClusterMode mode = mode(arguments[4]);
             Optional<Start> start = Start.parse(Files.readString(Path.of(arguments[3])));
             if (start.isEmpty()) {
-                throw new Refusal("the pod's annotation " + Start.ANNOTATION
+                throw new VolumeRefusal("the pod's annotation " + Start.ANNOTATION
                         + " can't be read, so let nothing but the operator set it");
             }
             if (arguments.length == 7) {
@@ -89,16 +89,16 @@ public final class VolumeMain {
             Preparation.run(Path.of(arguments[1]), start.get(), mode);
             return "";
         }
-        throw new Refusal(USAGE);
+        throw new VolumeRefusal(USAGE);
     }
 
-    private static ClusterMode mode(String name) throws Refusal {
+    private static ClusterMode mode(String name) throws VolumeRefusal {
         for (ClusterMode mode : ClusterMode.values()) {
             if (mode.name().equals(name)) {
                 return mode;
             }
         }
-        throw new Refusal(USAGE);
+        throw new VolumeRefusal(USAGE);
     }
 
     /** Explains an error to the user. Java does not expose errno, so this matches the messages of the C library. */

@@ -45,7 +45,7 @@ class SeveralMoversTest {
 
     private static void backUp(Store store, int number) {
         Folder folder = new Folder(store, TASK);
-        Run run = new Run(folder, "%016x".formatted(number));
+        BackupRun run = new BackupRun(folder, "%016x".formatted(number));
         try {
             if (folder.manifest().map(run::adopt).or(run::begin).isEmpty()) {
                 try (Store.Upload upload = store.upload(folder.path(run.file(0)), 1)) {
@@ -99,7 +99,7 @@ class SeveralMoversTest {
                         1);
                 backUp(store(conditional, _ -> assertManifestNamesNoMissingFile()), 3);
                 assertThat(files).containsKey(MANIFEST);
-                Deletion.delete(new Folder(store(conditional, _ -> assertManifestNamesNoMissingFile()), TASK));
+                DeletionTask.delete(new Folder(store(conditional, _ -> assertManifestNamesNoMissingFile()), TASK));
                 assertThat(files).isEmpty();
                 assertThat(uploads).isEmpty();
             }
@@ -112,7 +112,7 @@ class SeveralMoversTest {
         for (int finishesAt = 0; finishesAt < MORE_THAN_ANY_RUN; finishesAt++) {
             files.clear();
             Folder folder = new Folder(store(true, _ -> assertManifestNamesNoMissingFile()), TASK);
-            Run old = new Run(folder, "0".repeat(16));
+            BackupRun old = new BackupRun(folder, "0".repeat(16));
             assertThat(old.begin()).isEmpty();
             files.put(folder.path(old.file(0)), new byte[1]);
             int finish = finishesAt;
@@ -141,7 +141,7 @@ class SeveralMoversTest {
             backUp(
                     store(true, call -> {
                         if (call == sleep) {
-                            second(true, -1, store -> Deletion.delete(new Folder(store, TASK)));
+                            second(true, -1, store -> DeletionTask.delete(new Folder(store, TASK)));
                         }
                     }),
                     1);
@@ -157,11 +157,11 @@ class SeveralMoversTest {
                 MANIFEST, own + ".gz", "b/uid.notes", "b/uid2.0123456789abcdef.shard-0.rdb", "b2/" + own.substring(2));
         foreign.forEach(path -> files.put(path, manifest.getBytes(UTF_8)));
         files.put(own, new byte[1]);
-        Deletion.delete(new Folder(store(true, _ -> {}), TASK));
+        DeletionTask.delete(new Folder(store(true, _ -> {}), TASK));
         assertThat(files).containsOnlyKeys(foreign);
     }
 
-    private static Manifest manifestOf(Run run) {
+    private static Manifest manifestOf(BackupRun run) {
         Manifest.Shard shard = new Manifest.Shard(
                 0, SlotSet.ALL, run.file(0), 1, "0".repeat(64), Instant.EPOCH, "9.1.0", 80, List.of(), List.of(), 0);
         return new Manifest("uid", "shop", "cache", Cluster.Mode.CLUSTER, Instant.EPOCH, List.of(shard));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.harness.valkey.ValkeyServer;
 import com.gomomento.valkey.operator.mover.rdb.Crc64;
-import com.gomomento.valkey.operator.mover.restore.Restore;
+import com.gomomento.valkey.operator.mover.restore.RestoreTask;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import com.gomomento.valkey.operator.mover.task.Progress;
@@ -55,7 +55,7 @@ final class Restores {
         Progress progress = new Progress(_ -> {});
         Progress.Outcome outcome = Progress.Outcome.COMPLETED;
         try {
-            new Restore(Task.parse(task.toString()), progress).run();
+            new RestoreTask(Task.parse(task.toString()), progress).run();
         } catch (Failure | Refusal e) {
             outcome = e instanceof Refusal ? Progress.Outcome.REFUSED : Progress.Outcome.FAILED;
             assertThat(e.getMessage()).doesNotEndWith(".").doesNotContain(MoverCluster.PASSWORD);

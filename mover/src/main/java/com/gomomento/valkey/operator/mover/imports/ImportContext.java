@@ -1,0 +1,41 @@
+package com.gomomento.valkey.operator.mover.imports;
+
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Source;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The source, the destination and the progress of an import, which both methods use. */
+record ImportContext(Source source, List<SourceShard> shards, Destination destination, Progress progress) {
+    /** How often the import looks whether the user has asked for the cut-over. */
+    static final Duration TICK = Duration.ofMillis(20);
+
+    /** Returns the INFO of each of the source's primaries, and fails if one has changed its role or its slots. */
+    List<Info> readInfos() {
+        return Workers.askAll(shards, SourceShard::readInfoOrFail);
+    }
+
+    boolean isCutOverAsked() {
+        try {
+            return source.cutOverFile().isPresent()
+                    && Files.readString(source.cutOverFile().get()).strip().equals("true");
+        } catch (IOException e) {
+            // The kubelet has not written it yet, or is replacing it.
+            return false;
+        }
+    }
+
+    Duration pause() {
+        return Duration.ofSeconds(source.pauseSeconds());
+    }
+
+    String pausedMessage() {
+        return "writes on the source are paused until "
+                + Instant.ofEpochSecond(Instant.now().plus(pause()).getEpochSecond())
+                + ", so switch the applications over and stop the source before then";
+    }
+}

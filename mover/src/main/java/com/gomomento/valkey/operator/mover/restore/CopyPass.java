@@ -1,0 +1,166 @@
+package com.gomomento.valkey.operator.mover.restore;
+
+import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
+import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
+
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.RdbException;
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
+import com.gomomento.valkey.operator.mover.rdb.Value;
+import com.gomomento.valkey.operator.mover.sink.Target;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.wire.Info;
+import com.gomomento.valkey.operator.mover.wire.Reply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+
+/** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
+final class CopyPass implements FileScan.Visitor {
+
+    private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
+
+    /**
+     * Counts the keys that were left out for a valid reason.
+     *
+     * @param expired their TTL had passed
+     * @param taken a key of that name was there
+     * @param evicted the servers made room by their eviction policy
+     */
+    record Skipped(long expired, long taken, long evicted) {}
+
+    private final Target target;
+    private final boolean refill;
+    private final Store store;
+    private final Progress progress;
+    private final PeriodicVerifier verifier;
+
+    private boolean replace;
+    private long now = System.currentTimeMillis();
+    private long unreported;
+    private long expired;
+    private long lasting;
+
+    CopyPass(Target target, boolean refill, Store store, Progress progress) {
+        this.target = target;
+        this.refill = refill;
+        this.store = store;
+        this.progress = progress;
+        this.verifier = new PeriodicVerifier(target);
+    }
+
+    Skipped run(List<RestoreFile> files, CheckPass.Findings findings) {
+        try {
+            // A refill shares its servers with live keys, and a cache that drops some is better than an empty one.
+            target.allowEvictions(primary -> refill ? 100 : MemoryNeeds.evictablePercent(files, primary));
+            if (!refill) {
+                empty();
+            }
+            findings.libraries().forEach(this::load);
+            for (RestoreFile file : files) {
+                copy(file, findings.checksums().getOrDefault(file.path(), 0L));
+            }
+            target.finish();
+            if (!refill) {
+                count();
+            }
+        } catch (IOException e) {
+            throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
+        }
+        return new Skipped(expired, target.takenKeys(), target.evictedKeys());
+    }
+
+    /** Flushes asynchronously, because a primary that blocks for long is failed over. Then waits until the memory is free. */
+    private void empty() throws IOException {
+        target.sendToAll(0, words("FLUSHALL", "ASYNC"));
+        target.sendToAll(0, words("FUNCTION", "FLUSH"));
+        long start = System.nanoTime();
+        for (boolean freeing = true; freeing; ) {
+            freeing = false;
+            for (Reply memory : target.askAll(words("INFO", "memory"))) {
+                freeing |= Info.parse(memory.text()).number("lazyfree_pending_objects") > 0;
+            }
+            if (freeing) {
+                if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
+                    throw new Failure("the servers have not freed the keys of an earlier attempt in time");
+                }
+                sleep(Duration.ofMillis(20));
+            }
+        }
+    }
+
+    private void load(Entry.Function library) {
+        byte[] code = library.code();
+        byte[][] command = refill ? words("FUNCTION", "LOAD", code) : words("FUNCTION", "LOAD", "REPLACE", code);
+        for (Reply reply : target.askAll(command)) {
+            if (reply instanceof Reply.Rejected(String line) && !(refill && line.endsWith("already exists"))) {
+                String message = "the servers rejected the function library " + library.library() + ": "
+                        + line.replaceFirst("[.\\s]+$", "");
+                throw line.startsWith("ERR") ? new Refusal(message) : new Failure(message);
+            }
+        }
+    }
+
+    private void copy(RestoreFile file, long checksum) {
+        // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a stray
+        // mover wrote.
+        replace = !refill && file.sha256().isPresent();
+        String changed = file.location() + " has changed since it was checked";
+        try (InputStream in = store.read(file.path())) {
+            RdbReader reader = new RdbReader(in, target.largestValue());
+            FileScan.run(file, reader, progress, this);
+            if (reader.checksum() != checksum) {
+                throw new Failure(changed);
+            }
+        } catch (RdbException e) {
+            throw new Failure(changed + ", and now " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new Failure(file.location() + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void key(int slot, Entry.Key key) {
+        // The server's clock decides about the keys that have only just expired.
+        if (!RestoreTask.longExpired(key)) {
+            target.restore(key, replace);
+        }
+        if (key.expiresAt() != 0 && key.expiresAt() <= now) {
+            expired++;
+            return;
+        }
+        unreported++;
+        if (key.expiresAt() == 0 && key.value().kind() != Value.Kind.HASH_WITH_TTLS) {
+            lasting++;
+        }
+    }
+
+    @Override
+    public void step() {
+        progress.add(unreported, 0);
+        unreported = 0;
+        now = System.currentTimeMillis();
+        verifier.verifyIfDue();
+    }
+
+    /** Counts the keys, because the mover of an earlier attempt may have flushed the servers meanwhile. No reply to a write would show that. */
+    private void count() throws IOException {
+        long found = 0;
+        for (Reply reply : target.askAll(words("INFO", "keyspace"))) {
+            Info keyspace = Info.parse(reply.text());
+            for (int database : keyspace.keysByDatabase().keySet()) {
+                Info counts = keyspace.parts("db" + database);
+                found += counts.number("keys") - counts.number("expires");
+            }
+        }
+        long expected = lasting - target.takenKeys() - target.evictedKeys();
+        if (found < expected) {
+            throw new Failure("the servers hold " + found + " of the " + expected
+                    + " restored keys without a TTL, so somebody else has deleted keys");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package com.gomomento.valkey.operator.mover.restore;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
+import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.wire.KeySlot;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads one file for a pass. Both passes use it, so they agree on which keys belong to the restore. */
+final class FileScan {
+
+    private static final long STEP_BYTES = 256 << 10;
+
+    /** What a pass does with the entries. */
+    interface Visitor {
+
+        void key(int slot, Entry.Key key);
+
+        /** Gets each entry that is no key. */
+        default void other(Entry entry) {}
+
+        /** Is called after each few hundred kilobytes, and at the end. */
+        void step();
+    }
+
+    private FileScan() {}
+
+    static void run(RestoreFile file, RdbReader reader, Progress progress, Visitor visitor) throws IOException {
+        SlotSet slots = file.slots();
+        long reported = 0;
+        for (Optional<Entry> next = reader.next(); next.isPresent(); next = reader.next()) {
+            Entry entry = next.get();
+            if (entry instanceof Entry.Key key) {
+                int slot = KeySlot.of(key.name());
+                if (slots.contains(slot)) {
+                    visitor.key(slot, key);
+                }
+            } else {
+                if (entry instanceof Entry.ImportingSlots(SlotSet importing)) {
+                    // They still belonged to another server, whose file has all their keys.
+                    slots = slots.minus(importing);
+                }
+                visitor.other(entry);
+            }
+            if (reader.position() - reported >= STEP_BYTES) {
+                progress.add(0, reader.position() - reported);
+                reported = reader.position();
+                visitor.step();
+            }
+        }
+        progress.add(0, reader.position() - reported);
+        visitor.step();
+    }
+}

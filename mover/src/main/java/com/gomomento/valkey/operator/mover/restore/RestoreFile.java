@@ -1,0 +1,91 @@
+package com.gomomento.valkey.operator.mover.restore;
+
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.manifest.Manifest;
+import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.task.Task;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One file to restore from.
+ *
+ * @param path below the store's prefix
+ * @param location how messages name it
+ * @param slots its keys of other slots are passed over
+ * @param sha256 what the manifest states; a plain file has none
+ * @param takenAt what the manifest states; a plain file has none
+ * @param memoryBytes what the whole file's data took in the server; a plain file has none
+ */
+record RestoreFile(
+        String path,
+        String location,
+        long bytes,
+        SlotSet slots,
+        Optional<String> sha256,
+        Optional<Instant> takenAt,
+        Optional<Long> memoryBytes) {
+
+    /** Returns the files that have keys of these slots, after making sure that they are there. */
+    static List<RestoreFile> of(Task task, Store store, SlotSet wanted) {
+        if (task.backup().isPresent()) {
+            return ofBackup(task.backup().get(), store, wanted);
+        }
+        if (task.files().isEmpty()) {
+            throw new Refusal("the restore names neither a backup nor a file; set spec.bootstrap.restore");
+        }
+        return task.files().stream()
+                .distinct()
+                .map(path -> new RestoreFile(
+                        path,
+                        store.location(path),
+                        size(store, path, "correct spec.bootstrap.restore.files"),
+                        wanted,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
+                .toList();
+    }
+
+    private static List<RestoreFile> ofBackup(Task.BackupName backup, Store store, SlotSet wanted) {
+        String location = store.location(Manifest.path(backup.name()));
+        Manifest manifest = Manifest.read(store, backup.name())
+                .orElseThrow(() -> new Refusal(location
+                        + " does not exist, so the store has no complete backup of this name; name another backup"));
+        if (!backup.id().orElse(manifest.id()).equals(manifest.id())) {
+            throw new Refusal(location + " belongs to another ValkeyBackup of the same name; "
+                    + "to use it all the same, restore by store and name");
+        }
+        return manifest.shards().stream()
+                .filter(shard -> shard.slots().intersects(wanted))
+                .map(shard -> ofShard(backup.name() + "/" + shard.file(), shard, store, wanted))
+                .toList();
+    }
+
+    private static RestoreFile ofShard(String path, Manifest.Shard shard, Store store, SlotSet wanted) {
+        long bytes = size(store, path, "restore another backup");
+        RestoreFile file = new RestoreFile(
+                path,
+                store.location(path),
+                bytes,
+                shard.slots().and(wanted),
+                Optional.of(shard.sha256()),
+                Optional.of(shard.takenAt()),
+                Optional.of(shard.memoryBytes()));
+        if (bytes != shard.bytes()) {
+            throw file.damaged("is damaged: it has " + bytes + " bytes, and its manifest states " + shard.bytes());
+        }
+        return file;
+    }
+
+    private static long size(Store store, String path, String remedy) {
+        return store.size(path).orElseThrow(() -> new Refusal(store.location(path) + " does not exist; " + remedy));
+    }
+
+    /** Returns the refusal for a damaged file. {@code what} continues the sentence after the file's name. */
+    Refusal damaged(String what) {
+        return new Refusal(location + " " + what + "; restore another " + (sha256.isPresent() ? "backup" : "file"));
+    }
+}

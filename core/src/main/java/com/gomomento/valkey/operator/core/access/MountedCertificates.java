@@ -33,7 +33,7 @@ public record MountedCertificates(TlsFiles proven, TlsFiles offered, String trus
      */
     public String forClients() {
         String all = offered.authorities();
-        return Bundles.isLarge(all)
+        return CaBundles.isLarge(all)
                 ? Stream.of(all.split("(?=-----BEGIN)"))
                         .filter(trusted::contains)
                         .collect(Collectors.joining())

@@ -53,7 +53,7 @@ public record Renewal(Examination.Sound proven, Examination.Sound offered, Strin
                 || (uptake == Uptake.ALL && offered.authorities().containsAll(wanted.issuers()));
         Examination.Sound own = isOffered || accepted || expired ? wanted : base;
         TlsFiles next = with(own, Stream.concat(base.authorities().stream(), wanted.authorities().stream()), now);
-        if (next.authorities().length() > Bundles.LONGEST_FOR_SERVERS) {
+        if (next.authorities().length() > CaBundles.LONGEST_FOR_SERVERS) {
             // Two large bundles don't fit. Of the old one, servers need only the CAs of each other.
             Stream<Examination.Certificate> needed =
                     base.authorities().stream().filter(authority -> trusted.contains(authority.pem()));
@@ -77,7 +77,7 @@ public record Renewal(Examination.Sound proven, Examination.Sound offered, Strin
 
     private static String trusting(String before, Examination.Sound wanted) {
         List<Examination.Certificate> others =
-                Bundles.isLarge(wanted.files().authorities()) ? List.of() : wanted.authorities();
+                CaBundles.isLarge(wanted.files().authorities()) ? List.of() : wanted.authorities();
         return before
                 + Stream.concat(wanted.chain().stream(), others.stream())
                         .map(Examination.Certificate::pem)

@@ -93,8 +93,8 @@ public final class TlsSecret {
             ClusterDeclaration cluster,
             Function<TlsFiles, Examination> examine,
             Instant now) {
-        if (files.authorities().length() > Bundles.LONGEST_INPUT) {
-            return faulty(name + ": " + tooLong(CA, files.authorities().length(), Bundles.LONGEST_INPUT));
+        if (files.authorities().length() > CaBundles.LONGEST_INPUT) {
+            return faulty(name + ": " + tooLong(CA, files.authorities().length(), CaBundles.LONGEST_INPUT));
         }
         return switch (examine.apply(files)) {
             case Examination.Faulty(String fault) -> faulty(name + ": " + fault);
@@ -119,10 +119,10 @@ public final class TlsSecret {
         }
         String authorities = sound.files().authorities();
         if (!asksClients) {
-            return Bundles.isLarge(authorities) ? sound.withIssuersOnly() : sound;
+            return CaBundles.isLarge(authorities) ? sound.withIssuersOnly() : sound;
         }
-        return authorities.length() > Bundles.LONGEST_FOR_SERVERS
-                ? faulty(name + ": " + tooLong(CA, authorities.length(), Bundles.LONGEST_FOR_SERVERS)
+        return authorities.length() > CaBundles.LONGEST_FOR_SERVERS
+                ? faulty(name + ": " + tooLong(CA, authorities.length(), CaBundles.LONGEST_FOR_SERVERS)
                         + " unless spec.tls.clientAuth is none; keep only the CAs of the servers and their clients")
                 : sound;
     }

@@ -29,7 +29,7 @@ public final class Autoscaler {
     /** By how many shards each round of the window wanted to change the cluster. All have the same sign. */
     private final NavigableMap<Instant, Integer> needs = new TreeMap<>();
 
-    private final History history = new History();
+    private final LoadHistory history = new LoadHistory();
     private Instant lastRound = Instant.MIN;
 
     /** The size that shards were added to reach, until the first reliable round after it. */
@@ -132,7 +132,7 @@ public final class Autoscaler {
             }
         }
         long window = 1 + spec.scaleOut().stabilization().dividedBy(ROUND);
-        return history.size() == Math.min(History.FEW, window)
+        return history.size() == Math.min(LoadHistory.FEW, window)
                         && findings.after().isEmpty()
                 ? CpuEffect.judge(
                         findings, history.lately(), spec.targetCpuPercent().get())

@@ -20,16 +20,17 @@ final class CacheEffect {
     /** Notes that shards are added. A step for memory is taken only without an objection, so it ends an earlier finding. */
     static Findings begin(Findings findings, List<ShardLoad> loads, boolean forMemory) {
         return findings.withFullCacheShards(Optional.of(loads.size())
-                .filter(_ -> History.work(loads).evicts() && used(loads) >= FULL)
+                .filter(_ -> LoadHistory.work(loads).evicts() && used(loads) >= FULL)
                 .or(() -> findings.fullCacheShards().filter(_ -> !forMemory)));
     }
 
     /** Says why memory adds no shard, as a clause. Empty if it may. */
-    static Optional<String> objection(Findings findings, List<ShardLoad> loads, History history) {
+    static Optional<String> objection(Findings findings, List<ShardLoad> loads, LoadHistory history) {
         return findings.fullCacheShards()
-                .filter(shards -> shards < loads.size() && History.work(loads).evicts())
+                .filter(shards ->
+                        shards < loads.size() && LoadHistory.work(loads).evicts())
                 .filter(_ -> used(loads) >= FULL
-                        || history.size() < History.FEW
+                        || history.size() < LoadHistory.FEW
                         || history.trend(CacheEffect::used).after(HORIZON) >= FULL)
                 .map(shards -> "this cache was full before it grew from " + shards + " to " + loads.size()
                         + " shards, and fills up again;"
@@ -38,6 +39,6 @@ final class CacheEffect {
     }
 
     private static double used(List<ShardLoad> loads) {
-        return History.mean(loads, ShardLoad::memoryPercent);
+        return LoadHistory.mean(loads, ShardLoad::memoryPercent);
     }
 }

@@ -41,7 +41,7 @@ final class CpuEffect {
 
     /** Forgets a useless step if each of these rounds shows another load than the one that it was useless for. */
     static Findings release(Findings findings, List<Reading> latest) {
-        boolean changed = latest.size() >= History.FEW
+        boolean changed = latest.size() >= LoadHistory.FEW
                 && findings.after()
                         .filter(held -> latest.stream().allMatch(now -> differs(held, now)))
                         .isPresent();

@@ -49,7 +49,7 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
      * use that up, shards are needed now, because they take minutes to come.
      */
     static Metric of(
-            String name, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent, History history) {
+            String name, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent, LoadHistory history) {
         Metric now = of(name, target, loads, percent);
         if (history.size() < ROUNDS_OF_A_TREND || now.average() * TOLERANCE < target) {
             return now;

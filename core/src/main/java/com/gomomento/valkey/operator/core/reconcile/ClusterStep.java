@@ -29,8 +29,8 @@ import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
 import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
 import com.gomomento.valkey.operator.core.reconcile.step.Results;
 import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
+import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
-import com.gomomento.valkey.operator.core.reconcile.step.Targets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,13 +93,13 @@ final class ClusterStep {
                 ? Optional.of(usable)
                 : SpecInForce.earlier(cluster.declaration(), SpecInForce.stored(cluster.published()), ledger);
         this.inForce = cluster.declaration();
-        this.tls = Targets.trust(cluster, ledger.access());
+        this.tls = ServerTargets.trust(cluster, ledger.access());
         this.standalone = cluster.declaration().reach().isStandalone()
                 ? Optional.of(new StandaloneShard(valkey, kubernetes, journal, cluster, clock))
                 : Optional.empty();
         this.context = new Context(
                 cluster.declaration().key(),
-                Targets.of(cluster, tls, spec, ledger, now),
+                ServerTargets.of(cluster, tls, spec, ledger, now),
                 standalone.isPresent() ? standalone.get() : valkey,
                 journal,
                 clock);
@@ -151,7 +151,7 @@ final class ClusterStep {
     void elect(Observation seen) {
         standalone.ifPresent(StandaloneShard::endSuperseded);
         urgent.watch(seen);
-        valkey.keep(context.key(), Targets.addresses(cluster.view(), context.targets()));
+        valkey.keep(context.key(), ServerTargets.addresses(cluster.view(), context.targets()));
         ledger = LateObservations.forget(urgent.noted());
     }
 

@@ -16,7 +16,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.load.AutoscalingStep;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
-import com.gomomento.valkey.operator.core.reconcile.step.Targets;
+import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -74,7 +74,7 @@ public final class LoadLoop {
     }
 
     private SortedMap<NodeName, Utilization> sample(KubernetesPort.Present cluster, Instant now) {
-        SortedMap<NodeName, Target> targets = Targets.of(cluster, now);
+        SortedMap<NodeName, Target> targets = ServerTargets.of(cluster, now);
         List<PodView> pods = cluster.view().pods().values().stream()
                 .filter(pod -> !pod.terminating())
                 .toList();

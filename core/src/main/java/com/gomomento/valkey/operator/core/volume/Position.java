@@ -14,11 +14,11 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
  */
 public record Position(NodeId id, Role role, long epoch, SlotSet slots) {
 
-    Words.Writer write(Words.Writer words) {
+    KeyValueText.Writer write(KeyValueText.Writer words) {
         return words.put("id", id).put("role", role).put("epoch", epoch).put("slots", slots);
     }
 
-    static Position read(Words words) {
+    static Position read(KeyValueText words) {
         return new Position(
                 new NodeId(words.text("id")),
                 Role.valueOf(words.text("role")),

@@ -70,7 +70,8 @@ public record Reading(
 
     /** Returns the termination message of the pod that has read the volume. */
     public String text() {
-        Words.Writer words = new Words.Writer().put("state", state).put("detail", detail);
+        KeyValueText.Writer words =
+                new KeyValueText.Writer().put("state", state).put("detail", detail);
         nodes.ifPresent(known -> known.position()
                 .write(words)
                 .put("currentEpoch", known.currentEpoch())
@@ -87,7 +88,7 @@ public record Reading(
 
     /** Reads {@link #text}; empty for any other text. The time has whole seconds. */
     public static Optional<Reading> parse(String text) {
-        return Words.parse(
+        return KeyValueText.parse(
                 text,
                 words -> new Reading(
                         State.valueOf(words.text("state")),

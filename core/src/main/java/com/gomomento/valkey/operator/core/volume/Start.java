@@ -74,7 +74,7 @@ public record Start(
 
     /** Returns the value of the pod's annotation. */
     public String text() {
-        Words.Writer words = new Words.Writer()
+        KeyValueText.Writer words = new KeyValueText.Writer()
                 .put("volume", volume)
                 .put("stamp", stamp)
                 .put("writtenAt", writtenAt.getEpochSecond())
@@ -88,7 +88,7 @@ public record Start(
 
     /** Reads {@link #text}; empty for any other text. */
     public static Optional<Start> parse(String text) {
-        return Words.parse(
+        return KeyValueText.parse(
                 text,
                 words -> new Start(
                         words.text("volume"),

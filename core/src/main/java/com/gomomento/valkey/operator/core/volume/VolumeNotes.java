@@ -78,22 +78,22 @@ public final class VolumeNotes {
 
     /** Returns the value of {@link #POSITION}. */
     public static String text(Position position) {
-        return position.write(new Words.Writer()).text();
+        return position.write(new KeyValueText.Writer()).text();
     }
 
     /** Returns where the volume's server stood; empty if the operator has never heard from it. */
     public static Optional<Position> position(Volume volume) {
-        return Words.parse(text(volume, POSITION), Position::read);
+        return KeyValueText.parse(text(volume, POSITION), Position::read);
     }
 
     /** Returns the value of {@link #LEAVING}. */
     public static String text(List<OpenSlot> leaving) {
-        return new Words.Writer().put("open", leaving).text();
+        return new KeyValueText.Writer().put("open", leaving).text();
     }
 
     /** Returns what {@link #LEAVING} says. Any of these slots may have moved, in whole or in part. */
     public static List<OpenSlot> leaving(Volume volume) {
-        return Words.parse(text(volume, LEAVING), words -> words.openSlots("open"))
+        return KeyValueText.parse(text(volume, LEAVING), words -> words.openSlots("open"))
                 .orElse(List.of());
     }
 

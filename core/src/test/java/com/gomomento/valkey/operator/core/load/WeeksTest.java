@@ -32,10 +32,10 @@ class WeeksTest {
             List<Weeks.Run> runs = seeds.mapToObj(seed -> Weeks.run(load, rule.get(), seed, amplitude))
                     .toList();
             return new Figures(
-                    History.mean(runs, Weeks.Run::changes),
-                    History.mean(runs, run -> run.percentOver(TOLERATED)),
-                    History.mean(runs, run -> run.percentOver(100)),
-                    History.mean(runs, Weeks.Run::meanSize));
+                    LoadHistory.mean(runs, Weeks.Run::changes),
+                    LoadHistory.mean(runs, run -> run.percentOver(TOLERATED)),
+                    LoadHistory.mean(runs, run -> run.percentOver(100)),
+                    LoadHistory.mean(runs, Weeks.Run::meanSize));
         }
     }
 

@@ -36,9 +36,9 @@ public final class AccessStep {
             return new Result(AccessReport.NONE, ledger);
         }
         AccessFacts facts = AccessFacts.of(cluster, reports);
-        Findings findings = new Findings(context.key());
+        AccessFindings findings = new AccessFindings(context.key());
         ChangeGate gate = new ChangeGate(kubernetes, cluster);
-        SecretWriter secrets = new SecretWriter(
+        GatedSecretWriter secrets = new GatedSecretWriter(
                 context, write -> kubernetes.write(declaration, write), gate, findings, ledger.refusals());
         if (resolution instanceof Resolution.Unusable) {
             // Log alerts that were written for v0.6 match these words.

@@ -48,12 +48,18 @@ final class TlsStep {
     private final TlsPort port;
     private final AccessFacts facts;
     private final ChangeGate gate;
-    private final Findings findings;
+    private final AccessFindings findings;
     private final SortedMap<NodeName, AccessLedger.TlsCheck> checks;
     private final Examination secret;
     private Optional<MountedCertificates> mounted;
 
-    TlsStep(Context context, TlsPort port, AccessFacts facts, ChangeGate gate, Findings findings, AccessLedger known) {
+    TlsStep(
+            Context context,
+            TlsPort port,
+            AccessFacts facts,
+            ChangeGate gate,
+            AccessFindings findings,
+            AccessLedger known) {
         this.context = context;
         this.port = port;
         this.facts = facts;
@@ -73,7 +79,7 @@ final class TlsStep {
     }
 
     /** Renews the certificates from the Secret, unless {@code inForce} names another, and gives the servers its options. */
-    AccessReport.Certificates run(ClusterDeclaration inForce, SecretWriter secrets) {
+    AccessReport.Certificates run(ClusterDeclaration inForce, GatedSecretWriter secrets) {
         Instant now = context.now();
         boolean named = inForce.tlsSecret().equals(facts.declaration().tlsSecret())
                 && inForce.details()

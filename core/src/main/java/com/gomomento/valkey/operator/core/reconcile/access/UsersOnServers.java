@@ -49,7 +49,7 @@ final class UsersOnServers {
     private final UsersPort port;
     private final AccessFacts facts;
     private final ChangeGate gate;
-    private final Findings findings;
+    private final AccessFindings findings;
     private final AclRuleCheck rulings;
     private final SortedMap<NodeName, AccessLedger.UsersCheck> checks;
     private boolean asked;
@@ -59,7 +59,7 @@ final class UsersOnServers {
             UsersPort port,
             AccessFacts facts,
             ChangeGate gate,
-            Findings findings,
+            AccessFindings findings,
             AclRuleCheck rulings,
             AccessLedger known) {
         this.context = context;

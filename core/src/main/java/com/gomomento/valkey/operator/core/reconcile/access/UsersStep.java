@@ -36,7 +36,7 @@ final class UsersStep {
     private final UsersPort port;
     private final AccessFacts facts;
     private final ChangeGate gate;
-    private final Findings findings;
+    private final AccessFindings findings;
     private final AclRuleCheck rulings;
     private final UsersOnServers servers;
     private final Optional<AclFile> lastFile;
@@ -46,7 +46,7 @@ final class UsersStep {
             UsersPort port,
             AccessFacts facts,
             ChangeGate gate,
-            Findings findings,
+            AccessFindings findings,
             AccessLedger known) {
         this.context = context;
         this.port = port;
@@ -58,7 +58,7 @@ final class UsersStep {
         this.servers = new UsersOnServers(context, port, facts, gate, findings, rulings, known);
     }
 
-    AccessReport.Users run(Optional<ClusterSpec> spec, SecretWriter secrets) {
+    AccessReport.Users run(Optional<ClusterSpec> spec, GatedSecretWriter secrets) {
         KubernetesView view = facts.view();
         FileToStore toStore = new FileToStore(facts, lastFile, spec, context.now());
         UserChoice.Wanted wanted = view.credentials()

@@ -17,7 +17,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.step.FinalCheck;
-import com.gomomento.valkey.operator.core.reconcile.step.Targets;
+import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import com.gomomento.valkey.operator.core.reconcile.step.V06Users;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
             return since.filter(_ -> asked).map(_ -> List.of(port.restore(cluster)));
         }
         if (asked && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present present) {
-            SortedMap<NodeName, Target> targets = Targets.of(present, now);
+            SortedMap<NodeName, Target> targets = ServerTargets.of(present, now);
             Observation seen = new Observation(present.view(), valkey.observe(List.copyOf(targets.values())));
             if (isPossible(seen)) {
                 if (since.isEmpty()) {

@@ -207,7 +207,7 @@ public final class UrgentFailovers {
                 context.targets(primaries.keySet()).stream()
                         .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
                         .toList(),
-                name -> new Rescue(
+                name -> new CrashFailover(
                         context,
                         failovers,
                         name,
@@ -221,7 +221,7 @@ public final class UrgentFailovers {
                 .anyMatch(sibling -> !primary.members().containsValue(sibling));
         if (!unheard
                 && !isPending(key)
-                && new Rescue(context, failovers, primary.name(), () -> primary).afterTermination(at)) {
+                && new CrashFailover(context, failovers, primary.name(), () -> primary).afterTermination(at)) {
             given.put(key, context.now().plus(ELECTION));
         }
     }

@@ -150,7 +150,7 @@ class PodlessServersTest {
                         .ip(Optional.of("10.0.0.1"))
                         .image("image")
                         .build());
-        assertThat(Targets.of(
+        assertThat(ServerTargets.of(
                                 view(),
                                 ClusterMode.CLUSTER,
                                 Optional.empty(),

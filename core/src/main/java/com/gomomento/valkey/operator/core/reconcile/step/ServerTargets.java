@@ -31,13 +31,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Which servers a step asks, and how it reaches them. */
-public final class Targets {
+public final class ServerTargets {
     /**
      * After this much silence, a server that was told to end is asked less often. The planner believes in its silence earlier.
      */
     private static final Duration SILENT = Duration.ofSeconds(15);
 
-    private Targets() {}
+    private ServerTargets() {}
 
     /** Returns how to verify the servers of a cluster; empty without TLS. Until pods have files, no server is trusted. */
     public static Optional<Trust> trust(KubernetesPort.Present cluster, AccessLedger known) {

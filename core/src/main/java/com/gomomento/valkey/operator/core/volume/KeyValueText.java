@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * The text in which the operator and its pods tell each other about volumes: a line {@code name=value} for each fact. Unknown names are
  * ignored, so a later release can add some.
  */
-final class Words {
+final class KeyValueText {
 
     /** Marks a set of slots that is written as a bitmap. Its ranges could take 90 kB, and a termination message has 4 kB. */
     private static final String BITMAP = "~";
@@ -34,7 +34,7 @@ final class Words {
 
     private final Map<String, String> values = new HashMap<>();
 
-    private Words(String text) {
+    private KeyValueText(String text) {
         text.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
@@ -42,9 +42,9 @@ final class Words {
     }
 
     /** Returns what {@code reader} makes of a text; empty if that lacks a fact or has a wrong one. */
-    static <T> Optional<T> parse(String text, Function<Words, T> reader) {
+    static <T> Optional<T> parse(String text, Function<KeyValueText, T> reader) {
         try {
-            return Optional.of(reader.apply(new Words(text)));
+            return Optional.of(reader.apply(new KeyValueText(text)));
         } catch (IllegalArgumentException | DateTimeException e) {
             return Optional.empty();
         }

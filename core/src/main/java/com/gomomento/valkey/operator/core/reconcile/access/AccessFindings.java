@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Collects what the planner is to tell users about their users and certificates. */
-final class Findings {
+final class AccessFindings {
     private final ClusterKey key;
     private final List<Reason> reasons = new ArrayList<>();
     private final List<Journal.Entry> warnings = new ArrayList<>();
     private final Set<NodeName> awaitingFiles = new TreeSet<>();
 
-    Findings(ClusterKey key) {
+    AccessFindings(ClusterKey key) {
         this.key = key;
     }
 

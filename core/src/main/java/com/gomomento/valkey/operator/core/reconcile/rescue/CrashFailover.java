@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * loop, because a step may wait for Kubernetes or for a silent server. That is as safe as a second operator: each order is checked
  * again at the replica.
  */
-final class Rescue implements FailoverPort.HangUp {
+final class CrashFailover implements FailoverPort.HangUp {
     /** The first checks follow each other this fast. The kernel closes the sockets of a dead process within some milliseconds. */
     private static final Duration SOON = Duration.ofMillis(2);
 
@@ -49,7 +49,7 @@ final class Rescue implements FailoverPort.HangUp {
     private Instant orderedAt = Instant.EPOCH;
 
     /** {@code suspect} may have to wait for silent servers, so it is called once, and only if the primary's ports alone do not decide. */
-    Rescue(Context context, FailoverPort port, NodeName name, Supplier<Suspect> suspect) {
+    CrashFailover(Context context, FailoverPort port, NodeName name, Supplier<Suspect> suspect) {
         this.context = context;
         this.port = port;
         this.name = name;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /** The latest rounds of one cluster, all at the same size and without a gap. */
-final class History {
+final class LoadHistory {
 
     /** Ten minutes. */
     private static final int ROUNDS = 20;

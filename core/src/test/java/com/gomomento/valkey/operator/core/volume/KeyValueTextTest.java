@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What the operator and its pods tell each other arrives as it was meant, or not at all. */
-class WordsTest {
+class KeyValueTextTest {
 
     private static final NodeId ID = new NodeId("a".repeat(40));
 

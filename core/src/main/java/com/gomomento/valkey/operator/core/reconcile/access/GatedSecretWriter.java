@@ -15,19 +15,19 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Writes the cluster's own Secrets, and pauses after a refusal. */
-final class SecretWriter {
+final class GatedSecretWriter {
     private final Context context;
     private final Function<SecretWrite, ActionResult> apiServer;
     private final ChangeGate gate;
-    private final Findings findings;
+    private final AccessFindings findings;
     private final Map<String, Ledger.Refusal> refusals;
     private final SortedMap<String, ActionResult> results = new TreeMap<>();
 
-    SecretWriter(
+    GatedSecretWriter(
             Context context,
             Function<SecretWrite, ActionResult> apiServer,
             ChangeGate gate,
-            Findings findings,
+            AccessFindings findings,
             Map<String, Ledger.Refusal> refusals) {
         this.context = context;
         this.apiServer = apiServer;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Which directives each server is asked for. */
-class TargetsTest {
+class ServerTargetsTest {
     private final Scene scene = Scene.active(1, 1);
 
     @Test
@@ -36,7 +36,7 @@ class TargetsTest {
     }
 
     private Set<String> asked(SceneNode node) {
-        return Objects.requireNonNull(Targets.of(
+        return Objects.requireNonNull(ServerTargets.of(
                                 scene.input().observation().kubernetes(),
                                 ClusterMode.CLUSTER,
                                 Optional.empty(),

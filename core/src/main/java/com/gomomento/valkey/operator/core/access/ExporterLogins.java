@@ -216,8 +216,7 @@ public record ExporterLogins(
      */
     public Optional<String> ownUser(List<Account> clients) {
         boolean open = openDefault(clients)
-                .flatMap(user -> Permission.words(user.permissions().getFirst()).stream()
-                        .filter(rule -> rule.startsWith("+") || rule.startsWith("-"))
+                .flatMap(user -> Permission.commands(user.permissions().getFirst()).stream()
                         .reduce((_, last) -> last))
                 .equals(Optional.of("+@all"));
         return Optional.ofNullable(passwords.get(InternalUsers.EXPORTER))

@@ -54,7 +54,7 @@ final class Permission {
         return now.stream().skip(at).allMatch(rule -> rule.startsWith("+"));
     }
 
-    private static List<String> commands(String rules) {
+    static List<String> commands(String rules) {
         return words(rules).stream().filter(Permission::isCommand).toList();
     }
 

@@ -92,9 +92,9 @@ final class AncestryText {
         List<String> files = new ArrayList<>();
         Optional<Store.Place> place = Optional.empty();
         Optional<Entry> source = Optional.empty();
-        for (String part : text.split(";", -1)) {
-            Entry entry = new Entry(List.of(part.split(",", -1)));
-            try {
+        try {
+            for (String part : text.split(";", -1)) {
+                Entry entry = new Entry(List.of(part.split(",", -1)));
                 switch (entry.fields().getFirst()) {
                     case "cluster" ->
                         ancestors.add(new Ancestry.Ancestor(entry.required(1), entry.required(2), entry.time(3)));
@@ -104,14 +104,13 @@ final class AncestryText {
                     case "file" -> files.add(entry.required(1));
                     default -> {}
                 }
-            } catch (IllegalArgumentException | DateTimeException e) {
-                // Without one of its entries, a source would name other data.
-                return new Ancestry(ancestors, Optional.empty());
             }
+            boolean complete = source.isPresent() && place.isPresent();
+            return new Ancestry(ancestors, complete ? source(source.get(), place.get(), files) : Optional.empty());
+        } catch (IllegalArgumentException | DateTimeException e) {
+            // Without one of its entries, a source would name other data.
+            return new Ancestry(ancestors, Optional.empty());
         }
-        return new Ancestry(
-                ancestors,
-                source.isPresent() && place.isPresent() ? source(source.get(), place.get(), files) : Optional.empty());
     }
 
     private static Store.S3 s3(Entry entry) {
@@ -126,17 +125,13 @@ final class AncestryText {
     }
 
     private static Optional<Ancestry.Source> source(Entry entry, Store.Place place, List<String> files) {
-        try {
-            return Optional.of(new Ancestry.Source(
-                            new Store(place, entry.text(4)),
-                            entry.text(1),
-                            files,
-                            Boolean.parseBoolean(entry.required(2)),
-                            entry.time(3)))
-                    .filter(source -> source.name().isPresent() == files.isEmpty());
-        } catch (IllegalArgumentException | DateTimeException e) {
-            return Optional.empty();
-        }
+        Ancestry.Source source = new Ancestry.Source(
+                new Store(place, entry.text(4)),
+                entry.text(1),
+                files,
+                Boolean.parseBoolean(entry.required(2)),
+                entry.time(3));
+        return source.name().isPresent() == files.isEmpty() ? Optional.of(source) : Optional.empty();
     }
 
     private record Entry(List<String> fields) {

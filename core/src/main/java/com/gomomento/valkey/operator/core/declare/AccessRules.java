@@ -91,17 +91,11 @@ final class AccessRules {
         if (!user.enabled()) {
             return new AclUser(username, List.of(), List.of(), AclUser.Login.DISABLED);
         }
-        List<String> hashes = Stream.concat(
-                        user.passwordHashes().stream().map(hash -> hash.toLowerCase(Locale.ROOT)),
-                        user.passwordSecretRefs().stream()
-                                .flatMap(reference ->
-                                        hashed
-                                                .computeIfAbsent(
-                                                        reference,
-                                                        _ -> hashes(username, reference)
-                                                                .toList())
-                                                .stream()))
-                .toList();
+        List<String> hashes = new ArrayList<>();
+        user.passwordHashes().forEach(hash -> hashes.add(hash.toLowerCase(Locale.ROOT)));
+        for (UserDeclaration.SecretKey reference : user.passwordSecretRefs()) {
+            hashes.addAll(hashed.computeIfAbsent(reference, _ -> hashes(username, reference)));
+        }
         List<String> rules = user.permissions().stream()
                 .takeWhile(_ -> length <= MOST_RULES)
                 .map(permission -> rule(where, username, permission))
@@ -129,7 +123,7 @@ final class AccessRules {
         }
     }
 
-    private Stream<String> hashes(String username, UserDeclaration.SecretKey reference) {
+    private List<String> hashes(String username, UserDeclaration.SecretKey reference) {
         Catalog.Secret secret = catalog.secrets().get(reference.name());
         String field = "passwordSecretRefs of user '" + printable(username) + "' names Secret '"
                 + printable(reference.name()) + "'";
@@ -137,18 +131,18 @@ final class AccessRules {
             problems.add(catalog.tenant()
                     .unreadSecret(reference.name())
                     .orElse(field + ", and there is no Secret of that name in the cluster's namespace"));
-            return Stream.empty();
+            return List.of();
         }
         String password = secret.data().getOrDefault(reference.key(), "");
         if (password.isBlank()) {
             problems.add(field + ", which has no password under the key '" + printable(reference.key())
                     + "'; its keys are " + secret.data().keySet());
-            return Stream.empty();
+            return List.of();
         }
         if (password.length() > LONGEST_PASSWORD) {
             problems.add(field + ", whose key '" + printable(reference.key()) + "' has " + password.length()
                     + " bytes, but a password may have up to " + LONGEST_PASSWORD);
-            return Stream.empty();
+            return List.of();
         }
         return hashes(password);
     }
@@ -157,10 +151,11 @@ final class AccessRules {
      * Returns the hashes of a password in a Secret. Files often end with a line break, which some programs send and others cut off. So
      * the password is valid in both forms.
      */
-    static Stream<String> hashes(String password) {
+    static List<String> hashes(String password) {
         return Stream.of(password, password.replaceFirst("\\r?\\n\\z", ""))
                 .distinct()
-                .map(form -> Fingerprint.sha256Hex(form.getBytes(StandardCharsets.ISO_8859_1)));
+                .map(form -> Fingerprint.sha256Hex(form.getBytes(StandardCharsets.ISO_8859_1)))
+                .toList();
     }
 
     /** Returns the rules of a role as servers take them. */

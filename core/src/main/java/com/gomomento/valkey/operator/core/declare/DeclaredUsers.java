@@ -21,7 +21,7 @@ public final class DeclaredUsers {
 
         /** Returns the hashes with which the user can log in. */
         public List<String> hashes() {
-            return AccessRules.hashes(password.reveal()).toList();
+            return AccessRules.hashes(password.reveal());
         }
     }
 
@@ -51,7 +51,8 @@ public final class DeclaredUsers {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static List<UserDeclaration> of(ClusterDeclaration cluster, Catalog catalog) {
+    /** Returns the users of {@code spec.acl}, followed by those of the ValkeyConfig. */
+    static List<UserDeclaration> of(ClusterDeclaration cluster, Catalog catalog) {
         List<UserDeclaration> users = new ArrayList<>(cluster.acl());
         ConfigChain.follow(cluster.configRef(), catalog, new Problems())
                 .flatMap(ConfigChain::acl)

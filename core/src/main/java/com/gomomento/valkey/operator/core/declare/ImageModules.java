@@ -74,6 +74,6 @@ final class ImageModules {
     }
 
     private static String shown(String text) {
-        return text.substring(0, Math.min(SHOWN, text.length())).replaceAll("\\p{Cntrl}", "?");
+        return AccessRules.printable(text.substring(0, Math.min(SHOWN, text.length())));
     }
 }

@@ -14,22 +14,14 @@ public final class MemorySize {
 
     private static final int MOST_DIGITS = 19;
     private static final Map<String, Long> UNITS = Map.of(
-            "",
-            1L,
-            "b",
-            1L,
-            "k",
-            1000L,
-            "kb",
-            1L << 10,
-            "m",
-            1_000_000L,
-            "mb",
-            1L << 20,
-            "g",
-            1_000_000_000L,
-            "gb",
-            1L << 30);
+            "", 1L,
+            "b", 1L,
+            "k", 1000L,
+            "kb", 1L << 10,
+            "m", 1_000_000L,
+            "mb", 1L << 20,
+            "g", 1_000_000_000L,
+            "gb", 1L << 30);
 
     private MemorySize() {}
 

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.Check;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,11 +38,10 @@ public final class Quantity {
             return Optional.of(amount(BigDecimal.valueOf(Long.parseLong(text, 0, digits, 10)), unit));
         }
         Matcher parts = FORM.matcher(text);
-        return parts.matches()
-                ? Optional.of(amount(
-                        new BigDecimal(parts.group(1)),
-                        Optional.ofNullable(parts.group(2)).orElse("")))
-                : Optional.empty();
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(amount(new BigDecimal(parts.group(1)), Objects.requireNonNullElse(parts.group(2), "")));
     }
 
     private static BigDecimal amount(BigDecimal number, String suffix) {

@@ -71,7 +71,7 @@ final class ReachCheck {
             External external, ClusterDeclaration cluster, Optional<ServerSpec> server, Problems problems) {
         if (external.domain().length() > LONGEST_DOMAIN
                 || !DOMAIN.matcher(external.domain()).matches()) {
-            problems.add("spec.external.domain is '" + external.domain().replaceAll("\\p{Cntrl}", "?")
+            problems.add("spec.external.domain is '" + AccessRules.printable(external.domain())
                     + "', allowed is a DNS name of up to " + LONGEST_DOMAIN
                     + " characters, such as orders.example.com");
         }

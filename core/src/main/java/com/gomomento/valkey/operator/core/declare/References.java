@@ -85,7 +85,7 @@ public final class References {
         }
         users.stream()
                 .flatMap(user -> user.permissions().stream())
-                .map(permission -> permission.roleRef())
+                .map(UserDeclaration.Permission::roleRef)
                 .filter(References::canExist)
                 .forEach(role -> references.add(new Reference(Kind.ROLE, role)));
         return references;
@@ -109,17 +109,13 @@ public final class References {
 
     /** Returns the keys that the cluster needs of each of its {@link #secrets}. The TLS Secret comes first. */
     public static SequencedMap<String, SortedSet<String>> secretKeys(ClusterDeclaration cluster, Catalog catalog) {
-        List<UserDeclaration> users = new ArrayList<>(cluster.acl());
-        ConfigChain.follow(cluster.configRef(), catalog, new Problems())
-                .flatMap(ConfigChain::acl)
-                .ifPresent(shared -> users.addAll(shared.value()));
         SequencedMap<String, SortedSet<String>> keys = new LinkedHashMap<>();
         cluster.tlsSecret().filter(References::canExist).ifPresent(name -> keys.put(name, new TreeSet<>(TLS_KEYS)));
         authorities(cluster)
                 .filter(source -> source.kind() == CaSource.Kind.SECRET)
                 .ifPresent(source -> keys.computeIfAbsent(source.name(), _ -> new TreeSet<>())
                         .add(source.key()));
-        users.stream()
+        DeclaredUsers.of(cluster, catalog).stream()
                 .flatMap(user -> user.passwordSecretRefs().stream())
                 .filter(password -> canExist(password.name()))
                 .takeWhile(_ -> keys.size() <= MOST_SECRETS)

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.model.Check;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,24 +55,21 @@ public record Restrictions(
             return Optional.empty();
         }
         List<ConfigChain.Sourced<Restrictions>> chain = inForce(cluster, catalog);
-        return Stream.concat(
-                        chain.stream()
-                                .map(config ->
-                                        config.value().ofNamespace(named(config, cluster), cluster, catalog.tenant())),
-                        chain.stream()
-                                .map(config ->
-                                        config.value().ofSize(named(config, cluster), cluster, catalog.tenant())))
-                .flatMap(Optional::stream)
-                .findFirst();
+        Tenant tenant = catalog.tenant();
+        Stream<Optional<String>> byNamespace =
+                chain.stream().map(config -> config.value().ofNamespace(named(config, cluster), cluster, tenant));
+        Stream<Optional<String>> bySize =
+                chain.stream().map(config -> config.value().ofSize(named(config, cluster), cluster, tenant));
+        return Stream.concat(byNamespace, bySize).flatMap(Optional::stream).findFirst();
     }
 
     private static List<ConfigChain.Sourced<Restrictions>> inForce(ClusterDeclaration cluster, Catalog catalog) {
-        return References.configs(cluster, catalog).stream()
-                .flatMap(
-                        name -> References.config(catalog, name)
-                                .map(config -> new ConfigChain.Sourced<>(config.restrictions(), name))
-                                .stream())
-                .toList();
+        List<ConfigChain.Sourced<Restrictions>> chain = new ArrayList<>();
+        for (String name : References.configs(cluster, catalog)) {
+            References.config(catalog, name)
+                    .ifPresent(config -> chain.add(new ConfigChain.Sourced<>(config.restrictions(), name)));
+        }
+        return chain;
     }
 
     private static String named(ConfigChain.Sourced<Restrictions> config, ClusterDeclaration cluster) {

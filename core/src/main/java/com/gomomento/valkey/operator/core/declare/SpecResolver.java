@@ -91,11 +91,12 @@ public final class SpecResolver {
         checkCluster();
         Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems);
         Optional<ServerSpec> server = chain.flatMap(this::server);
-        server.filter(found ->
-                        declaration.tls().certificateUsers() && found.version().major() < 9)
-                .ifPresent(old -> problems.add(
-                        "spec.tls.certificateUsers is true, which needs Valkey 9.0 or newer, but the image has "
-                                + old.version()));
+        if (declaration.tls().certificateUsers()
+                && server.isPresent()
+                && server.get().version().major() < 9) {
+            problems.add("spec.tls.certificateUsers is true, which needs Valkey 9.0 or newer, but the image has "
+                    + server.get().version());
+        }
         AccessRules users = new AccessRules(catalog, problems);
         chain.flatMap(ConfigChain::acl).ifPresent(shared -> users.add("acl of " + shared.where(), shared.value()));
         users.add("spec.acl", declaration.acl());
@@ -292,7 +293,7 @@ public final class SpecResolver {
         SortedMap<String, List<String>> owned = new TreeMap<>();
         chain.directives().forEach((name, directive) -> {
             if (!DIRECTIVE.matcher(name).matches()) {
-                problems.add("valkey of " + directive.where() + " has directive '" + name.replaceAll("\\p{Cntrl}", "?")
+                problems.add("valkey of " + directive.where() + " has directive '" + AccessRules.printable(name)
                         + "', but the name of a directive may contain only letters, digits, '-', '_' and '.'");
             } else if (OwnedDirectives.owns(name) || isIgnored(name)) {
                 if (!isIgnored(name)) {

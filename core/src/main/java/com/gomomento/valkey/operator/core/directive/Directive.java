@@ -40,14 +40,10 @@ public record Directive(
 
     /** Other names that follow no rule. The name that all releases know stands for both. */
     private static final Map<String, String> RENAMED = Map.of(
-            "lua-time-limit",
-            "busy-reply-threshold",
-            "lua-enable-deprecated-api",
-            "lua-enable-insecure-api",
-            "commandlog-execution-slower-than",
-            "slowlog-log-slower-than",
-            "commandlog-slow-execution-max-len",
-            "slowlog-max-len");
+            "lua-time-limit", "busy-reply-threshold",
+            "lua-enable-deprecated-api", "lua-enable-insecure-api",
+            "commandlog-execution-slower-than", "slowlog-log-slower-than",
+            "commandlog-slow-execution-max-len", "slowlog-max-len");
 
     private static final Map<String, String> BY_LETTERS = BY_NAME.keySet().stream()
             .collect(Collectors.toMap(Directive::letters, Directive::present, (same, _) -> same));

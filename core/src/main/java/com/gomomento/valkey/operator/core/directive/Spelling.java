@@ -48,19 +48,18 @@ public final class Spelling {
         String plain = String.join(" ", arguments).strip().toLowerCase(Locale.ROOT);
         return switch (type) {
             case TEXT -> quoted(arguments.size() == 1 ? arguments.getFirst() : text);
-            case WORD ->
-                quoted(
-                        Directive.of(name).orElseThrow().choices().contains("yes")
-                                ? TRUTH.getOrDefault(plain, plain)
-                                : plain);
+            case WORD -> {
+                boolean yesOrNo = Directive.of(name).orElseThrow().choices().contains("yes");
+                yield quoted(yesOrNo ? TRUTH.getOrDefault(plain, plain) : plain);
+            }
             case NUMBER -> quoted(number(plain));
             case BYTES, SHARE -> quoted(bytes(plain));
-            case WORDS, LIST ->
-                (Directive.of(name).isPresent()
-                                ? Stream.of(plain.split(" +")).map(Spelling::bytes)
-                                : arguments.stream())
-                        .map(Spelling::quoted)
-                        .collect(Collectors.joining(" "));
+            case WORDS, LIST -> {
+                Stream<String> words = Directive.of(name).isPresent()
+                        ? Stream.of(plain.split(" +")).map(Spelling::bytes)
+                        : arguments.stream();
+                yield words.map(Spelling::quoted).collect(Collectors.joining(" "));
+            }
         };
     }
 

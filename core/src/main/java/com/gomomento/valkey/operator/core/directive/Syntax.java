@@ -87,10 +87,10 @@ public final class Syntax {
 
     /** The name of a module's directive begins with the module's own. A {@code loadmodule} may hold any module. */
     private static Optional<String> faultOfModule(String name, List<ModuleLine> modules) {
-        return modules.stream()
-                        .anyMatch(line -> line.name()
-                                .map(module -> name.startsWith(module + "."))
-                                .orElse(true))
+        boolean mayBeListed = modules.stream()
+                .anyMatch(line ->
+                        line.name().isEmpty() || name.startsWith(line.name().get() + "."));
+        return mayBeListed
                 ? Optional.empty()
                 : Optional.of("but the ValkeyImage lists no module " + name.substring(0, name.indexOf('.')));
     }
@@ -136,13 +136,12 @@ public final class Syntax {
     }
 
     private static boolean isInRange(Directive directive, String value) {
-        return Check.isDigits(value.startsWith("-") ? value.substring(1) : value, 19)
-                && new BigInteger(value)
-                                .compareTo(new BigInteger(directive.choices().getFirst()))
-                        >= 0
-                && new BigInteger(value)
-                                .compareTo(new BigInteger(directive.choices().getLast()))
-                        <= 0;
+        if (!Check.isDigits(value.startsWith("-") ? value.substring(1) : value, 19)) {
+            return false;
+        }
+        BigInteger number = new BigInteger(value);
+        return number.compareTo(new BigInteger(directive.choices().getFirst())) >= 0
+                && number.compareTo(new BigInteger(directive.choices().getLast())) <= 0;
     }
 
     private static Optional<String> nearest(String name) {

@@ -4,13 +4,13 @@ import com.gomomento.valkey.operator.core.load.Decision.Cause;
 import com.gomomento.valkey.operator.core.load.Decision.Hold;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Target tracking for one cluster. It remembers only the load of the last minutes, so a new autoscaler waits longer than an old one, and
@@ -86,17 +86,16 @@ public final class Autoscaler {
         boolean justGrown = unsettled.isEmpty() && growingTo == loads.size();
         growingTo = unsettled.isEmpty() ? 0 : growingTo;
         Findings findings = unsettled.isEmpty() ? review(spec, stored.findings(), justGrown) : stored.findings();
-        List<Wish> wishes = Stream.concat(
-                        cpu.map(metric -> Wish.of(metric, CpuEffect.objection(findings))).stream(),
-                        memory.map(metric -> Wish.of(metric, CacheEffect.objection(findings, loads, history))).stream())
-                .toList();
-        Optional<Metric> highest = wishes.stream()
-                .max(Comparator.comparingInt(Wish::shards))
-                .filter(wish -> wish.shards() != loads.size())
-                .map(Wish::metric);
+        List<Demand> demands = new ArrayList<>();
+        cpu.ifPresent(metric -> demands.add(Demand.of(metric, CpuEffect.objection(findings))));
+        memory.ifPresent(metric -> demands.add(Demand.of(metric, CacheEffect.objection(findings, loads, history))));
+        Optional<Metric> highest = demands.stream()
+                .max(Comparator.comparingInt(Demand::shards))
+                .filter(demand -> demand.shards() != loads.size())
+                .map(Demand::metric);
         if (highest.isEmpty()) {
             needs.clear();
-            return new Outcome(unsettled.isEmpty() ? stay(wishes) : new Decision.Stay(), findings);
+            return new Outcome(unsettled.isEmpty() ? stay(demands) : new Decision.Stay(), findings);
         }
         if (justGrown && findings.before().isEmpty() && highest.get().shards() > loads.size()) {
             // The step has helped and was too small. So the need has had no break, and its window is over already.
@@ -123,42 +122,37 @@ public final class Autoscaler {
         if (spec.targetCpuPercent().isEmpty()) {
             return findings.withBefore(Optional.empty());
         }
+        int target = spec.targetCpuPercent().get();
         if (justGrown) {
-            Findings first = CpuEffect.judge(
-                    findings, history.lately(), spec.targetCpuPercent().get());
-            if (first.before().isEmpty()
-                    && history.lately().cpuPercent() > spec.targetCpuPercent().get()) {
+            Findings first = CpuEffect.judge(findings, history.lately(), target);
+            if (first.before().isEmpty() && history.lately().cpuPercent() > target) {
                 return first;
             }
         }
         long window = 1 + spec.scaleOut().stabilization().dividedBy(ROUND);
-        return history.size() == Math.min(LoadHistory.FEW, window)
-                        && findings.after().isEmpty()
-                ? CpuEffect.judge(
-                        findings, history.lately(), spec.targetCpuPercent().get())
+        boolean due = history.size() == Math.min(LoadHistory.FEW, window)
+                && findings.after().isEmpty();
+        return due
+                ? CpuEffect.judge(findings, history.lately(), target)
                 : CpuEffect.release(findings, history.latest());
     }
 
-    private static Decision stay(List<Wish> wishes) {
-        return Stream.concat(
-                        wishes.stream()
-                                .flatMap(wish -> wish
-                                        .objection()
-                                        .map(clause -> new Hold(
-                                                Cause.NO_EFFECT,
-                                                "would scale out because "
-                                                        + wish.metric().sentence() + ", but " + clause))
-                                        .stream()),
-                        wishes.stream()
-                                .flatMap(
-                                        wish -> wish
-                                                .metric()
-                                                .hotShard()
-                                                .map(sentence -> new Hold(Cause.HOT_SHARD, sentence))
-                                                .stream()))
-                .map(Decision.class::cast)
-                .findFirst()
-                .orElseGet(Decision.Stay::new);
+    private static Decision stay(List<Demand> demands) {
+        for (Demand demand : demands) {
+            if (demand.objection().isPresent()) {
+                return new Hold(
+                        Cause.NO_EFFECT,
+                        "would scale out because " + demand.metric().sentence() + ", but "
+                                + demand.objection().get());
+            }
+        }
+        for (Demand demand : demands) {
+            Optional<String> hotShard = demand.metric().hotShard();
+            if (hotShard.isPresent()) {
+                return new Hold(Cause.HOT_SHARD, hotShard.get());
+            }
+        }
+        return new Decision.Stay();
     }
 
     private Decision follow(
@@ -230,12 +224,12 @@ public final class Autoscaler {
     }
 
     /** The size that one metric asks for. With an objection to more shards, it asks for the present size. */
-    private record Wish(Metric metric, int shards, Optional<String> objection) {
-        static Wish of(Metric metric, Optional<String> objection) {
+    private record Demand(Metric metric, int shards, Optional<String> objection) {
+        static Demand of(Metric metric, Optional<String> objection) {
             int present = metric.percents().size();
             return metric.shards() > present && objection.isPresent()
-                    ? new Wish(metric, present, objection)
-                    : new Wish(metric, metric.shards(), Optional.empty());
+                    ? new Demand(metric, present, objection)
+                    : new Demand(metric, metric.shards(), Optional.empty());
         }
     }
 }

@@ -59,13 +59,8 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
         boolean soon = trend.exceeds(target) && expected + 2 * trend.scatter() > now.limit();
         // A sample that is high by chance says that shards are needed, but the trend says better how many.
         boolean explained = now.average() > now.limit() ? now.average() < trend.level() + 3 * trend.scatter() : soon;
-        return explained
-                ? new Metric(
-                        name,
-                        target,
-                        now.percents,
-                        OptionalDouble.of(Math.min(expected, Math.max(now.average(), now.limit()))))
-                : now;
+        double coming = Math.min(expected, Math.max(now.average(), now.limit()));
+        return explained ? new Metric(name, target, now.percents, OptionalDouble.of(coming)) : now;
     }
 
     /** Returns how many shards this metric asks for, 1 or more. */

@@ -5,9 +5,7 @@ public record ShardId(int index) implements Comparable<ShardId> {
 
     /** Refuses a negative index. */
     public ShardId {
-        if (index < 0) {
-            throw new IllegalArgumentException("shard index is " + index + ", allowed is 0 or more");
-        }
+        Check.atLeast("shard index", 0, index);
     }
 
     @Override

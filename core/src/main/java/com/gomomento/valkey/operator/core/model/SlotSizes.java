@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.model;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** How much data each slot holds, as far as known, to 64 bytes. Immutable. Takes 64 KiB, because many clusters may keep one. */
 public final class SlotSizes {
@@ -60,14 +61,9 @@ public final class SlotSizes {
 
     /** True if the sizes of all these slots are known. */
     public boolean knows(SlotSet slots) {
-        return slots.ranges().stream().allMatch(range -> {
-            for (int slot = range.first(); slot <= range.last(); slot++) {
-                if (!knows(slot)) {
-                    return false;
-                }
-            }
-            return true;
-        });
+        return slots.ranges().stream()
+                .allMatch(range ->
+                        IntStream.rangeClosed(range.first(), range.last()).allMatch(this::knows));
     }
 
     /** Returns how many bytes of data a slot holds; 0 if unknown. */

@@ -1,15 +1,14 @@
 package com.gomomento.valkey.operator.core.objects;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What the rules of a company may ask of all objects of a cluster.
@@ -53,14 +52,14 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
 
     /** Returns a sentence for each value that can't be used. */
     public List<String> faults() {
-        return Stream.of(
-                        faults("spec.commonLabels", common.labels(), true),
-                        faults("spec.commonAnnotations", common.annotations(), false),
-                        serviceAccount.filter(ACCOUNT.asMatchPredicate().negate()).stream()
-                                .map(name -> "spec.serviceAccountName is " + quote(name)
-                                        + ", allowed are up to 253 lower-case letters, digits, '-' and '.'"))
-                .flatMap(Function.identity())
-                .toList();
+        List<String> faults = new ArrayList<>();
+        addFaults(faults, "spec.commonLabels", common.labels(), true);
+        addFaults(faults, "spec.commonAnnotations", common.annotations(), false);
+        if (serviceAccount.isPresent() && !ACCOUNT.matcher(serviceAccount.get()).matches()) {
+            faults.add("spec.serviceAccountName is " + quote(serviceAccount.get())
+                    + ", allowed are up to 253 lower-case letters, digits, '-' and '.'");
+        }
+        return List.copyOf(faults);
     }
 
     /** Returns a copy without the values that can't be used. Lost pods are replaced while the spec is invalid, too. */
@@ -81,14 +80,14 @@ public record Conventions(Metadata common, Optional<String> serviceAccount) {
         return usable;
     }
 
-    private static Stream<String> faults(String field, SortedMap<String, String> entries, boolean labels) {
-        return entries.size() > MOST
-                ? Stream.of(field + " has " + entries.size() + " entries, allowed are up to " + MOST)
-                : entries.entrySet().stream()
-                        .flatMap(entry ->
-                                fault(entry, labels)
-                                        .map(why -> field + " has " + quote(entry.getKey()) + why)
-                                        .stream());
+    private static void addFaults(List<String> faults, String field, Map<String, String> entries, boolean labels) {
+        if (entries.size() > MOST) {
+            faults.add(field + " has " + entries.size() + " entries, allowed are up to " + MOST);
+            return;
+        }
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            fault(entry, labels).ifPresent(why -> faults.add(field + " has " + quote(entry.getKey()) + why));
+        }
     }
 
     private static Optional<String> fault(Map.Entry<String, String> entry, boolean label) {

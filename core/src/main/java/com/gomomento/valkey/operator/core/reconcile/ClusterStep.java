@@ -99,7 +99,7 @@ final class ClusterStep {
                 : Optional.empty();
         this.context = new Context(
                 cluster.declaration().key(),
-                ServerTargets.of(cluster, tls, spec, ledger, now),
+                ServerTargets.of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now),
                 standalone.isPresent() ? standalone.get() : valkey,
                 journal,
                 clock);

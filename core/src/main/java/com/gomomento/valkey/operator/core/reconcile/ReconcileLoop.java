@@ -109,13 +109,8 @@ public final class ReconcileLoop {
             return false;
         }
         Instant now = clock.instant();
-        return new ClusterStep(
-                                phases,
-                                cluster,
-                                Ledger.EMPTY.of(cluster.declaration().uid(), now),
-                                now,
-                                clock)
-                        .protect()
+        Ledger ledger = Ledger.EMPTY.of(cluster.declaration().uid(), now);
+        return new ClusterStep(phases, cluster, ledger, now, clock).protect()
                 && formed.get().looksWellWith(pods);
     }
 }

@@ -82,21 +82,15 @@ public record Rollouts(SortedMap<ClusterKey, Turn> turns, SortedMap<String, Repo
             if (cluster.waits()) {
                 RolloutLimits its = limits.computeIfAbsent(
                         cluster.cluster().configRef(), _ -> RolloutLimits.of(cluster.cluster(), catalog));
-                turns.put(
-                        cluster.key(),
-                        new Turn(
-                                cluster.wanted().orElseThrow(),
-                                line(
-                                        cluster,
-                                        cluster.changes().stream().map(queue).toList(),
-                                        its)));
+                List<Queue> itsQueues = cluster.changes().stream().map(queue).toList();
+                turns.put(cluster.key(), new Turn(cluster.wanted().orElseThrow(), enqueue(cluster, itsQueues, its)));
             }
         }
         return turns;
     }
 
     /** Puts a cluster at the end of its queues, and returns what it waits for. One that can't go on takes no place. */
-    private static Optional<Condition> line(Participant cluster, List<Queue> queues, RolloutLimits limits) {
+    private static Optional<Condition> enqueue(Participant cluster, List<Queue> queues, RolloutLimits limits) {
         if (!cluster.canBegin()) {
             return Queue.pending(
                     "NotNow",

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Shows standalone servers as a cluster of one shard, so that the planner needs no rules of its own for them.
@@ -52,7 +52,7 @@ public final class OneShard {
         List<StandaloneServer> current = new ArrayList<>(lineage.servers());
         current.removeAll(lineage.superseded());
         SortedMap<NodeId, MemberBelief> lines = new TreeMap<>();
-        lineage.winner().ifPresent(term -> silentReplicas(term).forEach(line -> lines.put(line.id(), line)));
+        lineage.winner().ifPresent(term -> addSilentReplicas(lines, term));
         absent.ifPresent(term -> lines.put(
                 term.primary(),
                 owner(
@@ -72,20 +72,17 @@ public final class OneShard {
     }
 
     /** Without gossip, only the primary can tell whether a member that does not answer the operator is alive. */
-    private Stream<MemberBelief> silentReplicas(Term term) {
+    private void addSilentReplicas(SortedMap<NodeId, MemberBelief> lines, Term term) {
         Set<String> inTouch =
                 lineage.primary().map(primary -> primary.answer().replicas()).orElse(Set.of());
-        return lineage.view().pods().values().stream()
-                .filter(pod ->
-                        !pod.terminating() && lineage.reports().get(pod.name()) instanceof StandaloneReport.Silence)
-                .flatMap(pod -> lineage
-                        .recordedId(pod.name())
-                        .map(id -> member(
-                                id,
-                                pod.ip().orElse(""),
-                                Optional.of(term.primary()),
-                                pod.ip().filter(inTouch::contains).isPresent()))
-                        .stream());
+        for (PodView pod : lineage.view().pods().values()) {
+            if (!pod.terminating() && lineage.reports().get(pod.name()) instanceof StandaloneReport.Silence) {
+                String ip = pod.ip().orElse("");
+                boolean alive = pod.ip().filter(inTouch::contains).isPresent();
+                lineage.recordedId(pod.name())
+                        .ifPresent(id -> lines.put(id, member(id, ip, Optional.of(term.primary()), alive)));
+            }
+        }
     }
 
     private MemberBelief line(StandaloneServer server) {

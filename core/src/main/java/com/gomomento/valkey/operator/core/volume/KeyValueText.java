@@ -98,7 +98,7 @@ final class KeyValueText {
     }
 
     private static String textOf(SlotSet slots) {
-        String ranges = slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(","));
+        String ranges = slots.toString();
         if (ranges.length() <= LONGEST_RANGES) {
             return ranges;
         }

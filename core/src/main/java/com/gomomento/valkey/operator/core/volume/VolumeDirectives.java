@@ -34,7 +34,7 @@ public final class VolumeDirectives {
             FOLDER,
             "appendfilename",
             FILE,
-            // With yes, a power cut during a rewrite would lose all writes since that began.
+            // With yes, a power cut during a rewrite would lose all writes since the rewrite began.
             "no-appendfsync-on-rewrite",
             "no"));
 

@@ -17,12 +17,12 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -41,17 +41,11 @@ record AccessFacts(
         Optional<ClusterDeclaration> stored) {
 
     static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
-        SortedMap<NodeName, Reachable> servers = new TreeMap<>();
-        reports.forEach((name, report) -> {
-            if (report instanceof Reachable server) {
-                servers.put(name, server);
-            }
-        });
         return new AccessFacts(
                 cluster.declaration(),
                 cluster.catalog(),
                 cluster.view(),
-                servers,
+                Observations.answering(reports),
                 cluster.published().flatMap(ClusterStatus::unfinishedFill),
                 SpecInForce.stored(cluster.published()).map(StoredSpec::declaration));
     }
@@ -71,6 +65,10 @@ record AccessFacts(
                 .isPresent();
     }
 
+    Optional<PodView> pod(NodeName member) {
+        return Optional.ofNullable(view.pods().get(member));
+    }
+
     NodeId id(NodeName server) {
         return Objects.requireNonNull(servers.get(server)).id();
     }
@@ -82,7 +80,7 @@ record AccessFacts(
 
     /** True if a member's shard is being filled, or may be. A server can outlive its pod, and must not be opened for that. */
     boolean isClosed(NodeName member) {
-        Optional<ShardId> shard = Optional.ofNullable(view.pods().get(member))
+        Optional<ShardId> shard = pod(member)
                 .map(PodView::shard)
                 .or(() -> Optional.ofNullable(view.records().get(member)).map(NodeRecord::shard));
         return fill.filter(work -> shard.map(work::closes).orElse(true)).isPresent();
@@ -90,14 +88,14 @@ record AccessFacts(
 
     /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */
     boolean isAdopted(NodeName member) {
-        return Optional.ofNullable(view().pods().get(member))
+        return pod(member)
                 .filter(pod -> pod.annotations().containsKey(Markers.ADOPTED))
                 .isPresent();
     }
 
     /** True if a member's pod was started on an old volume. */
     boolean hasStartedFromVolume(NodeName member) {
-        return Optional.ofNullable(view().pods().get(member))
+        return pod(member)
                 .filter(pod -> pod.annotations().containsKey(Start.ANNOTATION))
                 .isPresent();
     }
@@ -105,7 +103,7 @@ record AccessFacts(
     /** Returns the members whose servers run, or may be reading their files just now. */
     Set<NodeName> members() {
         Set<NodeName> members = new TreeSet<>(servers.keySet());
-        view().pods().values().stream()
+        view.pods().values().stream()
                 .filter(pod -> !pod.finished()
                         && !pod.terminating()
                         && pod.trouble()
@@ -117,7 +115,7 @@ record AccessFacts(
 
     /** True if a member's pod notes that it has this file. */
     boolean notes(NodeName member, Fingerprint file) {
-        return Optional.ofNullable(view().pods().get(member))
+        return pod(member)
                 .filter(pod -> file.hex().equals(pod.annotations().get(Markers.ACCESS)))
                 .isPresent();
     }

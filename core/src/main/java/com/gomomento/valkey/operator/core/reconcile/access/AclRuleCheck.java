@@ -148,7 +148,7 @@ final class AclRuleCheck {
 
     private String kind(NodeName server) {
         return version(server)
-                + Optional.ofNullable(facts.view().pods().get(server))
+                + facts.pod(server)
                         .map(pod -> pod.image()
                                 + pod.annotations()
                                         .getOrDefault(Markers.DIRECTIVES, "")

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile.access;
 import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.ExporterLogins;
 import com.gomomento.valkey.operator.core.access.PasswordHistory;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.AclUser;
@@ -17,11 +18,11 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Puts together what is stored for new pods and other operators: the users, the history of their passwords, and the exporters' logins. */
 final class FileToStore {
@@ -69,17 +70,19 @@ final class FileToStore {
         ExporterLogins exporters = last.map(ExporterLogins::of)
                 .orElse(ExporterLogins.NONE)
                 .next(wanted, inPods, accounts, credentials.operator(), now);
+        List<String> lines = new ArrayList<>(clients);
+        if (facts.takesBackups()) {
+            lines.add(MoverAccess.backupUser(facts));
+        }
+        exporters.ownUser(accounts).ifPresent(lines::add);
+        ClusterDeclaration cluster = facts.declaration();
         AclFile file = AccessFile.render(
-                Stream.concat(MoverAccess.withBackupUser(clients, facts).stream(), exporters.ownUser(accounts).stream())
-                        .toList(),
-                credentials,
-                facts.view().rotation(),
-                facts.declaration().reach().mode());
-        return exporters.addTo(
-                file.with(AclFile.PASSWORD_HISTORY, (fromSpec ? ofSpec : stored.at(now)).text()),
-                ExporterLogins.address(
-                        facts.declaration().endpoint(Optional.empty()),
-                        facts.declaration().key()));
+                        lines,
+                        credentials,
+                        facts.view().rotation(),
+                        cluster.reach().mode())
+                .with(AclFile.PASSWORD_HISTORY, (fromSpec ? ofSpec : stored.at(now)).text());
+        return exporters.addTo(file, ExporterLogins.address(cluster.endpoint(Optional.empty()), cluster.key()));
     }
 
     private List<PasswordHistory.Source> sources() {

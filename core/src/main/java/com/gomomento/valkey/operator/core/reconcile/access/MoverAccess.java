@@ -19,12 +19,9 @@ final class MoverAccess {
 
     private MoverAccess() {}
 
-    /** Returns the lines of the client users and, if the cluster takes backups, of the user that reads the snapshots. */
-    static List<String> withBackupUser(List<String> clients, AccessFacts facts) {
-        return Stream.concat(
-                        clients.stream(),
-                        facts.takesBackups() ? Stream.of(line(MoverUser.BACKUP, 0, facts)) : Stream.empty())
-                .toList();
+    /** Returns the line of the user that reads snapshots for backups. */
+    static String backupUser(AccessFacts facts) {
+        return line(MoverUser.BACKUP, 0, facts);
     }
 
     /**
@@ -32,19 +29,20 @@ final class MoverAccess {
      * gets any.
      */
     static String closed(String users, Fill fill, AccessFacts facts) {
-        Stream<String> others = Account.parseAll(users).stream()
-                .map(account -> account.internal() || !account.logins().contains("on")
-                        ? account
-                        : new Account(
-                                account.name(),
-                                account.logins(),
-                                account.permissions().stream()
-                                        .map(rules -> rules + NO_KEYS)
-                                        .toList()))
-                .map(Account::line);
+        Stream<String> others =
+                Account.parseAll(users).stream().map(MoverAccess::withoutKeys).map(Account::line);
         String mover =
                 line(fill.user(), fill.attempt().number(), facts) + (fill.lost().isPresent() ? NO_FLUSH : "");
         return Stream.concat(others, Stream.of(mover)).collect(Collectors.joining("\n"));
+    }
+
+    private static Account withoutKeys(Account account) {
+        if (account.internal() || !account.logins().contains("on")) {
+            return account;
+        }
+        List<String> permissions =
+                account.permissions().stream().map(rules -> rules + NO_KEYS).toList();
+        return new Account(account.name(), account.logins(), permissions);
     }
 
     /** True if a server has the users of {@link #closed}. */

@@ -174,12 +174,13 @@ final class TlsStep {
                 .toList());
         Optional<Fingerprint> files = Optional.of(offered.files().fingerprint());
         String prefix = offered.files().prefix();
-        Predicate<NodeName> uses = name -> check(name).served().serial().equals(offered.serial())
-                && check(name)
-                        .served()
-                        .directives()
-                        .entrySet()
-                        .containsAll(directives(name, prefix, tls).entrySet());
+        Predicate<NodeName> uses = name -> {
+            ServedCertificate served = check(name).served();
+            return served.serial().equals(offered.serial())
+                    && served.directives()
+                            .entrySet()
+                            .containsAll(directives(name, prefix, tls).entrySet());
+        };
         List<NodeName> behind = checks.keySet().stream()
                 .filter(name -> !uses.test(name) && !check(name).refused().equals(files))
                 .toList();
@@ -194,16 +195,18 @@ final class TlsStep {
                         }
                     });
             handshake(taken);
-            taken.stream()
-                    .filter(uses)
-                    .forEach(name -> context.tell(
+            for (NodeName name : taken) {
+                if (uses.test(name)) {
+                    context.tell(
                             Journal.Level.INFO,
                             ActionJournal.TLS,
                             "TLS files in force",
                             "node",
-                            name.value(),
+                            name,
                             "serial",
-                            offered.serial()));
+                            offered.serial());
+                }
+            }
         }
         return checks.keySet().stream().filter(uses).toList();
     }

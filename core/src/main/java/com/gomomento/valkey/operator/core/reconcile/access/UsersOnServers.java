@@ -31,7 +31,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Gives running servers the users of a file, and believes it only when they list them. */
 final class UsersOnServers {
@@ -88,14 +87,11 @@ final class UsersOnServers {
                 facts.servers().keySet().stream().collect(Collectors.partitioningBy(facts::isClosed));
         List<NodeName> proven =
                 new ArrayList<>(keep(closed.getOrDefault(false, List.of()), file, file.users(), fingerprint, settled));
-        facts.fill()
-                .map(fill -> MoverAccess.closed(file.users(), fill, facts))
-                .ifPresent(users -> proven.addAll(keep(
-                        closed.getOrDefault(true, List.of()),
-                        file,
-                        users,
-                        Fingerprint.of(users, fingerprint.hex()),
-                        settled)));
+        if (facts.fill().isPresent()) {
+            String users = MoverAccess.closed(file.users(), facts.fill().get(), facts);
+            Fingerprint ofClosed = Fingerprint.of(users, fingerprint.hex());
+            proven.addAll(keep(closed.getOrDefault(true, List.of()), file, users, ofClosed, settled));
+        }
         // A remembered check vouches for the stored file, and these servers have other users. So they are asked in
         // every step.
         checks.keySet().removeIf(facts::isClosed);
@@ -145,8 +141,7 @@ final class UsersOnServers {
     private void tellExcess(NodeName server, String why, Fingerprint file) {
         note(server, file, Optional.of(why));
         findings.because(AccessMessages.excessiveUsers(server, why));
-        findings.warn(
-                ActionJournal.ACL, "users of a server are too large to read", "node", server.value(), "error", why);
+        findings.warn(ActionJournal.ACL, "users of a server are too large to read", "node", server, "error", why);
     }
 
     /**
@@ -160,11 +155,8 @@ final class UsersOnServers {
             if (facts.hasStartedFromVolume(name)) {
                 // Its file is a copy from its start, which may have users that were revoked since.
                 before.remove(name);
-                note(
-                        name,
-                        file,
-                        Optional.of(
-                                "it can't load the ACL file, because it has started from a volume; delete the pod"));
+                String why = "it can't load the ACL file, because it has started from a volume; delete the pod";
+                note(name, file, Optional.of(why));
             }
         }
         // A closed server is opened only if this step may close it again.
@@ -236,13 +228,8 @@ final class UsersOnServers {
             if (result instanceof ActionResult.Rejected(String reason)) {
                 note(name, file, Optional.of(reason));
             } else if (result instanceof ActionResult.Applied && Disconnects.isFirstRound(change)) {
-                checks.put(
-                        name,
-                        new AccessLedger.UsersCheck(
-                                facts.id(name),
-                                firstRound(file),
-                                context.now().plus(Disconnects.LOGIN_TIME),
-                                Optional.empty()));
+                Instant due = context.now().plus(Disconnects.LOGIN_TIME);
+                checks.put(name, new AccessLedger.UsersCheck(facts.id(name), firstRound(file), due, Optional.empty()));
                 tell(name, change, drifted.contains(name));
             } else if (result instanceof ActionResult.Applied && differing.contains(name)) {
                 note(name, file, Optional.of("it lists other users than it was given"));
@@ -287,23 +274,24 @@ final class UsersOnServers {
             SortedMap<NodeName, ServerUsers> listed, List<Account> accounts, Fingerprint file) {
         Optional<SecretText> replication = facts.view().credentials().map(Credentials::replication);
         SortedMap<NodeName, ServerUsers.Changes> changes = new TreeMap<>();
-        listed.forEach((name, users) -> Optional.of(users)
-                .filter(ServerUsers::changeable)
-                .flatMap(_ -> rulings.asListed(name, accounts))
-                .map(wanted -> Stream.concat(
-                                wanted.stream(),
-                                users.accounts().stream()
-                                        .filter(user ->
-                                                user.name().startsWith(V06Users.PREFIX) && facts.isAdopted(name)))
-                        .toList())
-                .map(wanted -> users.changesTo(new ServerUsers(wanted, replication)))
-                .ifPresent(change -> {
-                    if (change.isEmpty()) {
-                        note(name, file, Optional.empty());
-                    } else {
-                        changes.put(name, change);
-                    }
-                }));
+        listed.forEach((name, users) -> {
+            Optional<List<Account>> asListed = users.changeable() ? rulings.asListed(name, accounts) : Optional.empty();
+            if (asListed.isEmpty()) {
+                return;
+            }
+            List<Account> wanted = new ArrayList<>(asListed.get());
+            if (facts.isAdopted(name)) {
+                users.accounts().stream()
+                        .filter(user -> user.name().startsWith(V06Users.PREFIX))
+                        .forEach(wanted::add);
+            }
+            ServerUsers.Changes change = users.changesTo(new ServerUsers(wanted, replication));
+            if (change.isEmpty()) {
+                note(name, file, Optional.empty());
+            } else {
+                changes.put(name, change);
+            }
+        });
         return changes;
     }
 
@@ -317,7 +305,7 @@ final class UsersOnServers {
                 ActionJournal.ACL,
                 drifted ? "users were changed by somebody else, setting them back" : "users set at run time",
                 "node",
-                server.value(),
+                server,
                 "set",
                 changes.set().stream().map(Account::name).collect(Collectors.joining(",")),
                 "deleted",
@@ -333,7 +321,7 @@ final class UsersOnServers {
 
     private void tellFailure(NodeName server, String failure) {
         findings.because(AccessMessages.refused("set users on " + server, failure));
-        findings.warn(ActionJournal.ACL, FAILED, "node", server.value(), "error", failure);
+        findings.warn(ActionJournal.ACL, FAILED, "node", server, "error", failure);
     }
 
     private Optional<AccessLedger.UsersCheck> check(NodeName server, Fingerprint file) {

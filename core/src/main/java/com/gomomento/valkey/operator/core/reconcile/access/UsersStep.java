@@ -78,14 +78,11 @@ final class UsersStep {
         Set<NodeName> members = facts.members();
         Set<NodeName> lagging = new TreeSet<>(members);
         proven.forEach(lagging::remove);
-        if (Rotation.isDue(facts.declaration().rotation(), credentials, view.rotation())) {
+        String asked = facts.declaration().rotation();
+        if (Rotation.isDue(asked, credentials, view.rotation())) {
             findings.because(AccessMessages.rotating(lagging));
-            Rotation.step(
-                            facts.declaration().rotation(),
-                            credentials,
-                            view.rotation(),
-                            stored && view.credentialsStored() && lagging.isEmpty())
-                    .ifPresent(secrets::write);
+            boolean everywhere = stored && view.credentialsStored() && lagging.isEmpty();
+            Rotation.step(asked, credentials, view.rotation(), everywhere).ifPresent(secrets::write);
         }
         // Other messages tell of a server that starts or is silent, if it has these users as far as anybody knows.
         lagging.removeIf(name -> !facts.servers().containsKey(name) && facts.notes(name, fingerprint));
@@ -132,11 +129,8 @@ final class UsersStep {
     }
 
     private Collection<ServerUsers> sample() {
-        return port
-                .list(context.targets(
-                        facts.servers().keySet().stream().limit(SAMPLE).toList()))
-                .values()
-                .stream()
+        List<NodeName> asked = facts.servers().keySet().stream().limit(SAMPLE).toList();
+        return port.list(context.targets(asked)).values().stream()
                 .filter(server -> !MoverAccess.isClosed(server) && !hasUsersForLoad(server))
                 .filter(server -> !facts.view().clientObjects().isExposed() || !letsAnybodyIn(server))
                 .toList();

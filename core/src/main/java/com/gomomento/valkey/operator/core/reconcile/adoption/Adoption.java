@@ -76,11 +76,10 @@ public record Adoption(
                     .flatMap(undo -> new AdoptionUndo(undo, kubernetes, valkey).step(old, now));
             if (undoing.isPresent()) {
                 OpenConnections.closeAll(valkey, key);
-                port.tell(
-                        cluster,
-                        AdoptionMessages.undoing(undoing.get().stream()
-                                .flatMap(result -> ActionJournal.error(result).stream())
-                                .findFirst()));
+                Optional<String> error = undoing.get().stream()
+                        .flatMap(result -> ActionJournal.error(result).stream())
+                        .findFirst();
+                port.tell(cluster, AdoptionMessages.undoing(error));
                 return Optional.of(AGAIN);
             }
             if (cluster.deleting() || (old.adopted() && old.replaced() && ChangeGate.isOpen(cluster))) {
@@ -149,11 +148,9 @@ public record Adoption(
                 .filter(name -> !(reports.get(name) instanceof Reachable))
                 .findFirst();
         if (silent.isPresent()) {
+            String ours = AccessFile.render(List.of(), credentials).users();
             String file = Stream.concat(
-                            AccessFile.render(List.of(), credentials)
-                                    .users()
-                                    .lines()
-                                    .filter(Adoption::isOurs),
+                            ours.lines().filter(Adoption::isOurs),
                             found.users().lines().filter(line -> !isOurs(line)))
                     .collect(Collectors.joining("\n", "", "\n"));
             return ActionJournal.error(port.writeUsers(cluster, file))

@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.step.FinalCheck;
+import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import com.gomomento.valkey.operator.core.reconcile.step.V06Users;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -112,10 +112,12 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
                 .filter(pod -> !old.contains(pod.name()))
                 .toList();
         if (!pods.isEmpty()) {
+            FinalCheck finalCheck = new FinalCheck(seen, targets, valkey);
             return pods.stream()
                     .filter(pod -> !pod.terminating())
                     .map(pod -> new KubernetesAction.DeletePod(pod.name(), pod.uid(), pod.version(), 1))
-                    .map(deletion -> FinalCheck.refusal(deletion, seen, targets, valkey)
+                    .map(deletion -> finalCheck
+                            .refusal(deletion)
                             .orElseGet(() -> kubernetes
                                     .execute(cluster, List.of(deletion))
                                     .getFirst()))
@@ -148,12 +150,7 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
      * considers the member healthy.
      */
     private static List<ValkeyAction> forgets(Observation seen) {
-        SortedMap<NodeName, Reachable> servers = new TreeMap<>();
-        seen.reports().forEach((name, report) -> {
-            if (report instanceof Reachable server) {
-                servers.put(name, server);
-            }
-        });
+        SortedMap<NodeName, Reachable> servers = Observations.answering(seen.reports());
         Set<NodeId> staying = servers.values().stream().map(Reachable::id).collect(Collectors.toSet());
         List<ValkeyAction> forgets = new ArrayList<>();
         servers.forEach((name, server) -> server.view().byId().keySet().stream()

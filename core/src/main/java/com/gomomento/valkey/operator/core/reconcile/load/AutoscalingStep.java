@@ -93,23 +93,19 @@ public final class AutoscalingStep {
         }
         Scale stored = cluster.scale().orElseThrow();
         List<ClusterStatus.Node> nodes = nodes(cluster);
+        boolean steady = previous.filter(earlier ->
+                        unsettled(earlier).isEmpty() && nodes(earlier).equals(nodes))
+                .isPresent();
         Optional<String> unsettled = unsettled(cluster)
-                .or(() -> previous.filter(earlier -> unsettled(earlier).isEmpty()
-                                        && nodes(earlier).equals(nodes))
-                                .isPresent()
-                        ? Optional.empty()
-                        : Optional.of("the cluster has changed since the last sample"));
+                .or(() -> steady ? Optional.empty() : Optional.of("the cluster has changed since the last sample"));
         Optional<NodeName> missing = nodes.stream()
                 .map(ClusterStatus.Node::name)
                 .filter(name -> !utilization.containsKey(name))
                 .findFirst();
         if (missing.isPresent() && unsettled.isEmpty()) {
             autoscaler.interrupt();
-            return new Autoscaler.Outcome(
-                    new Decision.Hold(
-                            Decision.Cause.NO_SAMPLE,
-                            "the size stays because pod " + missing.get() + " has no new sample"),
-                    stored.findings());
+            String why = "the size stays because pod " + missing.get() + " has no new sample";
+            return new Autoscaler.Outcome(new Decision.Hold(Decision.Cause.NO_SAMPLE, why), stored.findings());
         }
         List<ShardLoad> loads = loads(nodes, utilization, work);
         if (loads.isEmpty()) {
@@ -170,13 +166,9 @@ public final class AutoscalingStep {
         if (store(cluster, Optional.of(new Scale(to, Optional.of(now).filter(_ -> to != from), findings)))
                 && to != from) {
             toldAt.clear();
-            tell(
-                    cluster,
-                    "autoscaling changes the number of shards",
-                    new ClusterEvent(
-                            false,
-                            to > from ? "ScaledOut" : "ScaledIn",
-                            "shards go from " + from + " to " + to + " because " + change.why()));
+            String reason = to > from ? "ScaledOut" : "ScaledIn";
+            String sentence = "shards go from " + from + " to " + to + " because " + change.why();
+            tell(cluster, "autoscaling changes the number of shards", new ClusterEvent(false, reason, sentence));
         }
     }
 
@@ -192,14 +184,9 @@ public final class AutoscalingStep {
         if (cluster.specShards() != shards
                 && previous.filter(earlier -> earlier.specShards() != cluster.specShards())
                         .isPresent()) {
-            tell(
-                    cluster,
-                    "autoscaling ignores spec.shards",
-                    new ClusterEvent(
-                            true,
-                            "ShardsIgnored",
-                            "spec.shards is " + cluster.specShards() + ", but autoscaling keeps " + shards
-                                    + "; change minShards or maxShards, or remove spec.autoscaling"));
+            String sentence = "spec.shards is " + cluster.specShards() + ", but autoscaling keeps " + shards
+                    + "; change minShards or maxShards, or remove spec.autoscaling";
+            tell(cluster, "autoscaling ignores spec.shards", new ClusterEvent(true, "ShardsIgnored", sentence));
         }
     }
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * the same. So the operator opens and closes connections until the kernel takes no more. That happens only if the process accepts none.
  * Then the kubelet's probe fails, too, and that evidence has not passed through the operator's network.
  */
-final class AcceptQueues {
+record AcceptQueues(Context context, FailoverPort port) {
 
     /** The kubelet needs about 5 s more, and the primary is given up after 30 s. */
     private static final Duration HUNG = Duration.ofSeconds(25);
@@ -35,14 +35,6 @@ final class AcceptQueues {
     private static final Duration LONGEST_TRY = Duration.ofSeconds(1);
 
     private static final Duration LAST_PAUSE = Duration.ofMinutes(5);
-
-    private final Context context;
-    private final FailoverPort port;
-
-    AcceptQueues(Context context, FailoverPort port) {
-        this.context = context;
-        this.port = port;
-    }
 
     /** Fills the backlogs of the hung primaries that a shard waits for. Returns when each may be tried again, by a key for the ledger. */
     SortedMap<String, Instant> fill(Ledger ledger, Observation observation) {
@@ -62,7 +54,7 @@ final class AcceptQueues {
                         ActionJournal.FAILOVER,
                         "primary seems to hang, filling its backlog so that its kubelet can tell",
                         "node",
-                        name.value());
+                        name);
             }
         });
         Instant end = now.plus(LONGEST_TRY);

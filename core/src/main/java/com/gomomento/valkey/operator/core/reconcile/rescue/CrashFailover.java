@@ -80,7 +80,7 @@ final class CrashFailover implements FailoverPort.HangUp {
                 ActionJournal.FAILOVER,
                 "connection to primary ended, nothing more to do",
                 "node",
-                name.value(),
+                name,
                 "reason",
                 why);
         return Optional.empty();

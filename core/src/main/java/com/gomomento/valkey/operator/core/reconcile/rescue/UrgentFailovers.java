@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.rescue.Heir;
 import com.gomomento.valkey.operator.core.rescue.Suspect;
@@ -107,10 +108,8 @@ public final class UrgentFailovers {
             return;
         }
         Target address = siblings.getFirst().at(pod.name(), pod.ip().orElseThrow());
-        Target leaving = Optional.ofNullable(view.records().get(pod.name()))
-                .flatMap(record -> record.status().nodeId())
-                .map(address::onlyIf)
-                .orElse(address);
+        Target leaving =
+                Observations.recordedId(view, pod.name()).map(address::onlyIf).orElse(address);
         SortedMap<NodeName, NodeReport> reports = new TreeMap<>();
         // Asking a server that has ended takes long once its pod's network is gone. A port tells that sooner.
         if (failovers.listening(List.of(leaving)).values().stream().anyMatch(Listening::open)) {
@@ -157,20 +156,14 @@ public final class UrgentFailovers {
         // A primary whose pod is being deleted is not observed any more, and is the most likely one to end.
         SortedMap<NodeName, Target> reach = new TreeMap<>(context.targets());
         for (PodView pod : observation.kubernetes().pods().values()) {
-            Optional<NodeId> id = Optional.ofNullable(
-                            observation.kubernetes().records().get(pod.name()))
-                    .flatMap(record -> record.status().nodeId())
+            Optional<NodeId> id = Observations.recordedId(observation.kubernetes(), pod.name())
                     .filter(followed::contains);
             if (id.isPresent() && pod.wasSeenToEnd()) {
                 elect(pod, Suspect.of(pod.name(), id.get(), observation), failovers);
             } else if (id.isPresent() && pod.terminating() && pod.ip().isPresent()) {
                 primaries.put(pod.name(), id.get());
-                reach.put(
-                        pod.name(),
-                        reach.firstEntry()
-                                .getValue()
-                                .at(pod.name(), pod.ip().get())
-                                .onlyIf(id.get()));
+                Target other = reach.firstEntry().getValue();
+                reach.put(pod.name(), other.at(pod.name(), pod.ip().get()).onlyIf(id.get()));
             }
         }
         primaries.values().retainAll(followed);
@@ -187,12 +180,11 @@ public final class UrgentFailovers {
      */
     public boolean watchRecorded(KubernetesView view, Supplier<Observation> observe) {
         SortedMap<NodeName, NodeId> primaries = new TreeMap<>();
-        view.pods().values().stream()
-                .filter(pod -> pod.ready() && mayLead(pod, view))
-                .forEach(pod -> Objects.requireNonNull(view.records().get(pod.name()))
-                        .status()
-                        .nodeId()
-                        .ifPresent(id -> primaries.put(pod.name(), id)));
+        for (PodView pod : view.pods().values()) {
+            if (pod.ready() && mayLead(pod, view)) {
+                Observations.recordedId(view, pod.name()).ifPresent(id -> primaries.put(pod.name(), id));
+            }
+        }
         port.ifPresent(failovers -> hold(failovers, context, primaries, observe));
         return port.isPresent();
     }

@@ -13,19 +13,9 @@ import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import java.util.List;
 
 /** Leads clients to a server as soon as it has been promoted. They would lose time if that waited for the next plan. */
-final class PrimaryRoute {
+record PrimaryRoute(KubernetesPort kubernetes, Journal journal, ClusterDeclaration cluster) {
     /** A write finds the EndpointSlice changed at most once, unless another operator is at work too. */
     private static final int ATTEMPTS = 2;
-
-    private final KubernetesPort kubernetes;
-    private final Journal journal;
-    private final ClusterDeclaration cluster;
-
-    PrimaryRoute(KubernetesPort kubernetes, Journal journal, ClusterDeclaration cluster) {
-        this.kubernetes = kubernetes;
-        this.journal = journal;
-        this.cluster = cluster;
-    }
 
     /** Writes the EndpointSlice unless it names this term or a later one. Returns what is known of it afterwards. */
     ClientObjects leadTo(ClientObject.EndpointSlice primary, ClientObjects known) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * <p>No step relies on time. The pause only tests whether the replica keeps up, and ends by itself if the operator dies. The primary takes
  * writes again until it has begun to shut down, so the replica is compared with it once more after that.
  */
-final class PrimaryShutdown {
+record PrimaryShutdown(StandalonePort.Session primary, StandalonePort.Session heir, InstantSource clock) {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
     /** The replica gets this long to receive what it lacks. */
@@ -24,16 +24,6 @@ final class PrimaryShutdown {
 
     /** How often to check that the shutdown has begun. The command uses a connection of its own, so a check may overtake it. */
     private static final int LOOKS_FOR_SHUTDOWN = 10;
-
-    private final StandalonePort.Session primary;
-    private final StandalonePort.Session heir;
-    private final InstantSource clock;
-
-    PrimaryShutdown(StandalonePort.Session primary, StandalonePort.Session heir, InstantSource clock) {
-        this.primary = primary;
-        this.heir = heir;
-        this.clock = clock;
-    }
 
     /** Takes the latest answers of both. Returns {@code Applied} only if the primary will never take a write again. */
     ActionResult run(StandaloneReport.Answer leader, StandaloneReport.Answer replica) {

@@ -16,22 +16,12 @@ import com.gomomento.valkey.operator.core.standalone.Note;
 import com.gomomento.valkey.operator.core.standalone.OneShard;
 import com.gomomento.valkey.operator.core.standalone.StandaloneServer;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Turns an action for one shard into commands for standalone servers. Each is sent on the connection on which its guard was checked. */
-final class StandaloneCommands {
-    private final StandalonePort port;
-    private final KnownServers known;
-    private final PrimaryRoute route;
-    private final InstantSource clock;
-
-    StandaloneCommands(StandalonePort port, KnownServers known, PrimaryRoute route, InstantSource clock) {
-        this.port = port;
-        this.known = known;
-        this.route = route;
-        this.clock = clock;
-    }
+record StandaloneCommands(StandalonePort port, KnownServers known, PrimaryRoute route, InstantSource clock) {
 
     ActionResult run(ValkeyPort.Target target, ValkeyAction action) {
         try (StandalonePort.Session session = port.open(target)) {
@@ -123,12 +113,10 @@ final class StandaloneCommands {
         if (id.isEmpty() || recorded || known.lineage().server(id.get()).isPresent()) {
             return Optional.empty();
         }
-        return port
-                .observe(slice.orElseThrow().pods().entrySet().stream()
-                        .map(pod -> like.at(pod.getKey(), pod.getValue()).onlyIf(id.get()))
-                        .toList())
-                .entrySet()
-                .stream()
+        List<ValkeyPort.Target> routed = slice.orElseThrow().pods().entrySet().stream()
+                .map(pod -> like.at(pod.getKey(), pod.getValue()).onlyIf(id.get()))
+                .toList();
+        return port.observe(routed).entrySet().stream()
                 .filter(report -> report.getValue() instanceof StandaloneReport.Answer there
                         && there.id().equals(id.get()))
                 .findFirst()

@@ -86,7 +86,7 @@ public final class StandaloneShard implements ValkeyPort {
                             ActionJournal.FAILOVER,
                             "stopping a former primary that still runs",
                             "node",
-                            old.name().value()));
+                            old.name()));
                 }
             }
         }

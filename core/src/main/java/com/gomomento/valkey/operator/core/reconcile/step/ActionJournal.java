@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
@@ -30,6 +31,7 @@ public final class ActionJournal {
     private static final String BOOTSTRAP = "operator.controller.bootstrap";
     private static final String SLOTS = "operator.controller.slots";
     private static final String MEMBERSHIP = "operator.controller.membership";
+    private static final String VOLUMES = "operator.controller.volumes";
 
     private ActionJournal() {}
 
@@ -44,14 +46,14 @@ public final class ActionJournal {
                         CONTROLLER,
                         "resizing Pod in place",
                         "pod",
-                        resize.name().value(),
+                        resize.name(),
                         "cpu",
                         resize.cpu(),
                         "memory",
                         resize.memory());
             case ValkeyAction command -> Optional.of(ofCommand(key, command));
-            case ObjectAction write -> LeftoverStep.entry(key, write);
-            case VolumeAction write -> VolumeJournal.entry(key, write);
+            case ObjectAction write -> ofLeftover(key, write);
+            case VolumeAction write -> ofVolume(key, write);
         };
     }
 
@@ -108,10 +110,10 @@ public final class ActionJournal {
 
     private static Optional<Journal.Entry> ofWrite(ClusterKey key, KubernetesAction action) {
         return switch (action) {
-            case KubernetesAction.ApplyService ignored -> line(key, CONTROLLER, "creating headless Service");
-            case KubernetesAction.ApplyServerConfig ignored -> line(key, CONTROLLER, "writing server configuration");
-            case KubernetesAction.CreateCredentials ignored -> line(key, CONTROLLER, "creating credentials Secret");
-            case KubernetesAction.ApplyAclFile ignored -> line(key, ACL, "writing ACL file");
+            case KubernetesAction.ApplyService _ -> line(key, CONTROLLER, "creating headless Service");
+            case KubernetesAction.ApplyServerConfig _ -> line(key, CONTROLLER, "writing server configuration");
+            case KubernetesAction.CreateCredentials _ -> line(key, CONTROLLER, "creating credentials Secret");
+            case KubernetesAction.ApplyAclFile _ -> line(key, ACL, "writing ACL file");
             case KubernetesAction.ApplyDisruptionBudget budget ->
                 line(key, CONTROLLER, "writing PodDisruptionBudget", "min_available", budget.minAvailable());
             case KubernetesAction.CreateMember member ->
@@ -120,28 +122,39 @@ public final class ActionJournal {
                         MEMBERSHIP,
                         "creating Pod for node",
                         "pod",
-                        member.name().value(),
+                        member.name(),
                         "shard",
                         member.shard().index(),
                         "replaces",
                         member.replaces().map(Object::toString).orElse(""));
             case KubernetesAction.DeletePod pod ->
-                line(
-                        key,
-                        MEMBERSHIP,
-                        "deleting Pod of retired node",
-                        "pod",
-                        pod.name().value());
+                line(key, MEMBERSHIP, "deleting Pod of retired node", "pod", pod.name());
             case KubernetesAction.DeleteRecord record ->
-                line(
-                        key,
-                        MEMBERSHIP,
-                        "removing retired node",
-                        "node",
-                        record.name().value());
-            case KubernetesAction.MarkFormed ignored -> line(key, BOOTSTRAP, "nodes may hold data from now on");
-            case KubernetesAction.MarkPod ignored -> Optional.empty();
-            case KubernetesAction.WriteRecordStatus ignored -> Optional.empty();
+                line(key, MEMBERSHIP, "removing retired node", "node", record.name());
+            case KubernetesAction.MarkFormed _ -> line(key, BOOTSTRAP, "nodes may hold data from now on");
+            case KubernetesAction.MarkPod _, KubernetesAction.WriteRecordStatus _ -> Optional.empty();
+        };
+    }
+
+    private static Optional<Journal.Entry> ofLeftover(ClusterKey key, ObjectAction action) {
+        return switch (action) {
+            case ObjectAction.Mark _, ObjectAction.Resume _ -> Optional.empty();
+            case ObjectAction.Take(ObjectRef object) ->
+                line(key, CONTROLLER, "taking over object of an earlier cluster", "object", object.words());
+            case ObjectAction.Delete(ObjectRef object) ->
+                line(key, CONTROLLER, "deleting object of an earlier cluster", "object", object.words());
+        };
+    }
+
+    private static Optional<Journal.Entry> ofVolume(ClusterKey key, VolumeAction action) {
+        return switch (action) {
+            case VolumeAction.Read read ->
+                line(key, VOLUMES, "reading volume", "volume", read.volume().name());
+            case VolumeAction.Grow grow ->
+                line(key, VOLUMES, "expanding volume", "volume", grow.volume().name(), "size", grow.size());
+            case VolumeAction.Delete delete ->
+                line(key, VOLUMES, "deleting volume", "volume", delete.volume().name());
+            case VolumeAction.Mark _, VolumeAction.DeleteReader _ -> Optional.empty();
         };
     }
 
@@ -159,42 +172,31 @@ public final class ActionJournal {
 
     private static Journal.Entry ofCommand(ClusterKey key, ValkeyAction action) {
         return switch (action) {
-            case ValkeyAction.Meet meet ->
-                of(
-                        key,
-                        BOOTSTRAP,
-                        "cluster meet issued",
-                        "node",
-                        meet.node().value(),
-                        "peers",
-                        meet.peers().stream().map(peer -> peer.name().value()).collect(Collectors.joining(",")));
+            case ValkeyAction.Meet meet -> {
+                String peers =
+                        meet.peers().stream().map(peer -> peer.name().value()).collect(Collectors.joining(","));
+                yield of(key, BOOTSTRAP, "cluster meet issued", "node", meet.node(), "peers", peers);
+            }
             case ValkeyAction.ClaimSlots claim ->
-                of(
-                        key,
-                        BOOTSTRAP,
-                        "slots assigned",
-                        "node",
-                        claim.node().value(),
-                        "slots",
-                        claim.slots().toString());
+                of(key, BOOTSTRAP, "slots assigned", "node", claim.node(), "slots", claim.slots());
             case ValkeyAction.Replicate replicate ->
                 of(
                         key,
                         MEMBERSHIP,
                         "cluster replicate issued",
                         "node",
-                        replicate.node().value(),
+                        replicate.node(),
                         "primary_id",
-                        replicate.primary().value());
+                        replicate.primary());
             case ValkeyAction.Forget forget ->
                 of(
                         key,
                         MEMBERSHIP,
                         "cluster forget issued",
                         "node",
-                        forget.node().value(),
+                        forget.node(),
                         "forgotten_id",
-                        forget.forgotten().value(),
+                        forget.forgotten(),
                         "forgotten",
                         forget.was().map(Object::toString).orElse(""));
             case ValkeyAction.Failover failover -> ofFailover(key, failover);
@@ -204,31 +206,16 @@ public final class ActionJournal {
                         SLOTS,
                         "slot migration issued",
                         "node",
-                        move.node().value(),
+                        move.node(),
                         "target",
-                        move.target().name().value(),
+                        move.target().name(),
                         "slots",
-                        move.slots().toString());
+                        move.slots());
             case ValkeyAction.SetDirectives set ->
-                of(
-                        key,
-                        CONTROLLER,
-                        "directives set at run time",
-                        "node",
-                        set.node().value(),
-                        "directives",
-                        set.changes().toString());
-            case ValkeyAction.BumpEpoch bump ->
-                of(key, MEMBERSHIP, "config epoch raised", "node", bump.node().value());
+                of(key, CONTROLLER, "directives set at run time", "node", set.node(), "directives", set.changes());
+            case ValkeyAction.BumpEpoch bump -> of(key, MEMBERSHIP, "config epoch raised", "node", bump.node());
             case ValkeyAction.CloseSlots close ->
-                of(
-                        key,
-                        SLOTS,
-                        "open slots closed",
-                        "node",
-                        close.node().value(),
-                        "slots",
-                        close.slots().toString());
+                of(key, SLOTS, "open slots closed", "node", close.node(), "slots", close.slots());
         };
     }
 
@@ -251,14 +238,7 @@ public final class ActionJournal {
 
     /** Returns the line for a failover that has a reason of its own. */
     public static Journal.Entry ofFailover(ClusterKey key, ValkeyAction.Failover failover, String message) {
-        return of(
-                key,
-                FAILOVER,
-                message,
-                "node",
-                failover.node().value(),
-                "primary_id",
-                failover.primary().value());
+        return of(key, FAILOVER, message, "node", failover.node(), "primary_id", failover.primary());
     }
 
     private static Optional<Journal.Entry> line(ClusterKey key, String target, String message, Object... fields) {
@@ -269,14 +249,20 @@ public final class ActionJournal {
         return of(Journal.Level.INFO, key, target, message, fields);
     }
 
-    /** Returns a line about a cluster. Leaves out fields with an empty text. */
+    /**
+     * Returns a line about a cluster.
+     *
+     * @param fields pairs of name and value. A value that is no number and no boolean is logged as its text, and left out if that is empty.
+     */
     public static Journal.Entry of(
             Journal.Level level, ClusterKey key, String target, String message, Object... fields) {
         SequencedMap<String, Object> named = new LinkedHashMap<>();
         named.put("cluster_name", key.name());
         for (int i = 0; i < fields.length; i += 2) {
-            if (!"".equals(fields[i + 1])) {
-                named.put((String) fields[i], fields[i + 1]);
+            Object given = fields[i + 1];
+            Object value = given instanceof Number || given instanceof Boolean ? given : given.toString();
+            if (!"".equals(value)) {
+                named.put((String) fields[i], value);
             }
         }
         return new Journal.Entry(level, target, message, named);

@@ -34,6 +34,7 @@ public final class Execution {
     private final ClusterDeclaration cluster;
     private final Observation observation;
     private final ChangeGate gate;
+    private final FinalCheck finalCheck;
     private final SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
 
     public Execution(
@@ -47,6 +48,7 @@ public final class Execution {
         this.kubernetes = kubernetes;
         this.cluster = cluster;
         this.observation = observation;
+        this.finalCheck = new FinalCheck(observation, context.targets(), context.valkey());
     }
 
     /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
@@ -106,9 +108,8 @@ public final class Execution {
                 && service.options().isExposed()
                 && observation
                         .kubernetes()
-                        .details()
                         .clientObjects()
-                        .flatMap(seen -> seen.service(service.name()))
+                        .service(service.name())
                         .filter(there -> there.options().isExposed())
                         .isEmpty();
     }
@@ -116,7 +117,8 @@ public final class Execution {
     /** Deletes one pod after the other, because the final check of the servers goes stale while the API server delays a deletion. */
     private void delete(List<KubernetesAction.DeletePod> deletions) {
         for (KubernetesAction.DeletePod deletion : deletions) {
-            List<ActionResult> outcome = FinalCheck.refusal(deletion, observation, context.targets(), context.valkey())
+            List<ActionResult> outcome = finalCheck
+                    .refusal(deletion)
                     .map(List::of)
                     .orElseGet(() -> kubernetes.execute(cluster, List.of(deletion)));
             collect(List.of(deletion), outcome);
@@ -130,7 +132,7 @@ public final class Execution {
     private void delete(VolumeAction.Delete deletion) {
         collect(
                 List.of(deletion),
-                FinalCheck.areUnchanged(deletion.witnesses(), observation, context.targets(), context.valkey())
+                finalCheck.areUnchanged(deletion.witnesses())
                         ? volumes().run(cluster, List.of(deletion))
                         : List.of(new ActionResult.AlreadyDone()));
     }
@@ -143,8 +145,7 @@ public final class Execution {
 
     private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
-        List<ValkeyAction> late =
-                new ArrayList<>(FinalCheck.lateClaims(all, observation, context.targets(), context.valkey()));
+        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  *   <li>No server begins to sync each write if that was decided a while ago. Its disk may be full by now, which would end it.
  * </ul>
  */
-public final class FinalCheck {
+public record FinalCheck(Observation observation, SortedMap<NodeName, Target> targets, ValkeyPort valkey) {
 
     /** Writes to Kubernetes take some milliseconds. Commands come later than this only if Kubernetes does not answer. */
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -44,44 +45,37 @@ public final class FinalCheck {
     /** What a server has said about its disk counts for this long. */
     private static final Duration DISK_NEWS = Duration.ofSeconds(5);
 
-    private FinalCheck() {}
-
     /**
      * Returns the reason not to delete the pod, or empty if it may be deleted. If its server could not be reached, the servers
      * that have its data are asked instead. A primary or a server that hung is asked once more, because its silence was the evidence.
      */
-    public static Optional<ActionResult> refusal(
-            KubernetesAction.DeletePod delete,
-            Observation observation,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
-            ValkeyPort valkey) {
-        Optional<ValkeyPort.Target> target = Optional.ofNullable(targets.get(delete.name()));
+    public Optional<ActionResult> refusal(KubernetesAction.DeletePod delete) {
+        Target target = targets.get(delete.name());
         NodeReport last = observation.report(delete.name());
-        if (target.isEmpty()) {
+        if (target == null) {
             return Optional.empty();
         }
         if (!(last instanceof NodeReport.Reachable)) {
-            if (!othersHaveData(delete.name(), observation, targets, valkey)) {
+            if (!othersHaveData(delete.name())) {
                 return Optional.of(new ActionResult.AlreadyDone());
             }
-            if (!last.hung() && !leads(delete.name(), observation)) {
+            if (!last.hung() && !leads(delete.name())) {
                 return Optional.empty();
             }
         }
-        NodeReport now = valkey.recheck(List.of(target.get())).getOrDefault(delete.name(), new NodeReport.NotAsked());
+        NodeReport now = valkey.recheck(List.of(target)).getOrDefault(delete.name(), new NodeReport.NotAsked());
         if (!(last instanceof NodeReport.Reachable before)) {
             boolean silent = last.hung() ? now.hung() : !(now instanceof NodeReport.Reachable);
             // Waiting for a silent server takes seconds, in which the others may have ended.
-            return silent && othersHaveData(delete.name(), observation, targets, valkey)
+            return silent && othersHaveData(delete.name())
                     ? Optional.empty()
                     : Optional.of(new ActionResult.AlreadyDone());
         }
         if (!(now instanceof NodeReport.Reachable there)) {
             return Optional.of(new ActionResult.Rejected("its server answered a moment ago and does not any more"));
         }
-        if (Optional.ofNullable(observation.kubernetes().records().get(delete.name()))
-                .filter(record -> Start.isHeldBack(record, there))
-                .isPresent()) {
+        NodeRecord record = observation.kubernetes().records().get(delete.name());
+        if (record != null && Start.isHeldBack(record, there)) {
             // No other server knows of its slots, and its volume stays.
             return Optional.empty();
         }
@@ -96,10 +90,8 @@ public final class FinalCheck {
     }
 
     /** True if a server that answers believes that this member owns slots. */
-    private static boolean leads(NodeName name, Observation observation) {
-        Optional<NodeId> id = Optional.ofNullable(
-                        observation.kubernetes().records().get(name))
-                .flatMap(record -> record.status().nodeId());
+    private boolean leads(NodeName name) {
+        Optional<NodeId> id = Observations.recordedId(observation.kubernetes(), name);
         return observation.reports().values().stream()
                 .anyMatch(report -> report instanceof NodeReport.Reachable server
                         && id.flatMap(server.view()::of)
@@ -111,8 +103,7 @@ public final class FinalCheck {
      * True if the other servers of a silent server's shard still answer, and still own slots if they did. The silent one may go
      * because these have its data. Otherwise it may have the last copy.
      */
-    private static boolean othersHaveData(
-            NodeName name, Observation observation, SortedMap<NodeName, ValkeyPort.Target> targets, ValkeyPort valkey) {
+    private boolean othersHaveData(NodeName name) {
         SortedMap<NodeName, NodeRecord> records = observation.kubernetes().records();
         Optional<ShardId> shard = Optional.ofNullable(records.get(name)).map(NodeRecord::shard);
         List<NodeName> witnesses = targets.keySet().stream()
@@ -120,15 +111,11 @@ public final class FinalCheck {
                 .filter(other ->
                         shard.equals(Optional.ofNullable(records.get(other)).map(NodeRecord::shard)))
                 .toList();
-        return areUnchanged(witnesses, observation, targets, valkey);
+        return areUnchanged(witnesses);
     }
 
     /** True if these servers still answer, and still own slots if they did. */
-    static boolean areUnchanged(
-            List<NodeName> witnesses,
-            Observation observation,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
-            ValkeyPort valkey) {
+    boolean areUnchanged(List<NodeName> witnesses) {
         SortedMap<NodeName, NodeReport> now = witnesses.isEmpty()
                 ? new TreeMap<>()
                 : valkey.recheck(witnesses.stream()
@@ -149,18 +136,14 @@ public final class FinalCheck {
      * Returns the commands that claim slots which another node has by now, or may have. These are all claims, if a server has
      * fallen silent since the step was planned.
      */
-    static List<ValkeyAction> lateClaims(
-            List<ValkeyAction> commands,
-            Observation observation,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
-            ValkeyPort valkey) {
+    List<ValkeyAction> lateClaims(List<ValkeyAction> commands) {
         List<ValkeyAction> claims = commands.stream()
                 .filter(ValkeyAction.ClaimSlots.class::isInstance)
                 .toList();
         if (claims.isEmpty()) {
             return claims;
         }
-        List<ValkeyPort.Target> heard = targets.values().stream()
+        List<Target> heard = targets.values().stream()
                 .filter(target -> observation.report(target.name()) instanceof NodeReport.Reachable)
                 .toList();
         SlotSet owned = SlotSet.EMPTY;

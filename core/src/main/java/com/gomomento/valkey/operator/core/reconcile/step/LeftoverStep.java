@@ -1,9 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
-import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.LeftoverPlanner;
 import com.gomomento.valkey.operator.core.plan.ObjectAction;
@@ -13,9 +11,9 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Runs a step of {@link LeftoverPlanner}, and says in the status what the cluster waits for. */
 public final class LeftoverStep {
@@ -34,10 +32,10 @@ public final class LeftoverStep {
             for (int i = 0; i < results.size(); i++) {
                 ObjectAction action = step.actions().get(i);
                 ActionResult result = results.get(i);
-                (result instanceof ActionResult.Applied
-                                ? entry(cluster.key(), action)
-                                : ActionJournal.failure(cluster.key(), action.key(), result))
-                        .ifPresent(journal::record);
+                if (result instanceof ActionResult.Applied) {
+                    ActionJournal.entry(cluster.key(), action).ifPresent(journal::record);
+                }
+                ActionJournal.failure(cluster.key(), action.key(), result).ifPresent(journal::record);
                 trouble = trouble.or(
                         () -> ActionJournal.error(result).map(why -> "could not " + action.key() + ": " + why));
             }
@@ -50,35 +48,21 @@ public final class LeftoverStep {
         });
     }
 
-    /** Returns the line for {@code action}; empty for the operator's own bookkeeping. */
-    static Optional<Journal.Entry> entry(ClusterKey key, ObjectAction action) {
-        return switch (action) {
-            case ObjectAction.Mark _, ObjectAction.Resume _ -> Optional.empty();
-            case ObjectAction.Take(ObjectRef object) -> line(key, "taking over object of an earlier cluster", object);
-            case ObjectAction.Delete(ObjectRef object) -> line(key, "deleting object of an earlier cluster", object);
-        };
-    }
-
-    private static Optional<Journal.Entry> line(ClusterKey key, String message, ObjectRef object) {
-        return Optional.of(
-                ActionJournal.of(Journal.Level.INFO, key, "operator.controller", message, "object", object.words()));
-    }
-
     /** Returns the status during the wait. A status that was restored with the cluster keeps what it says of lost data, backups and restores. */
     private static ClusterStatus status(KubernetesPort.Present present, String message) {
         ClusterDeclaration cluster = present.declaration();
         ClusterState state = cluster.formedAt().isPresent() ? ClusterState.UPDATING : ClusterState.CREATING;
-        Stream<ClusterStatus.Condition> waiting = Stream.of(
-                new ClusterStatus.Condition("Ready", false, state.word(), message),
-                new ClusterStatus.Condition(ClusterStatus.PROGRESSING, true, state.word(), message));
+        List<ClusterStatus.Condition> conditions = new ArrayList<>();
+        conditions.add(new ClusterStatus.Condition("Ready", false, state.word(), message));
+        conditions.add(new ClusterStatus.Condition(ClusterStatus.PROGRESSING, true, state.word(), message));
+        present.published()
+                .flatMap(told -> told.condition(ClusterStatus.DATA_LOST))
+                .ifPresent(conditions::add);
         return new ClusterStatus(
                 state,
                 message,
                 cluster.generation(),
-                Stream.concat(
-                                waiting,
-                                present.published().flatMap(told -> told.condition(ClusterStatus.DATA_LOST)).stream())
-                        .toList(),
+                List.copyOf(conditions),
                 0,
                 List.of(),
                 0,

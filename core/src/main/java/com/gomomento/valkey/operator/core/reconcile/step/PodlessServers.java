@@ -12,7 +12,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
-import com.gomomento.valkey.operator.core.rescue.Suspect;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -37,12 +37,12 @@ public final class PodlessServers {
      */
     public static Observation observe(
             ValkeyPort valkey,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
+            SortedMap<NodeName, Target> targets,
             Optional<Trust> tls,
             KubernetesView view,
             SortedMap<NodeName, Ledger.End> endings) {
         SortedMap<NodeName, PodView> sure = new TreeMap<>(view.pods());
-        sure.values().removeIf(pod -> pod.finished() && !Suspect.wasSeenToEnd(pod));
+        sure.values().removeIf(pod -> pod.finished() && !pod.wasSeenToEnd());
         SortedMap<NodeName, NodeReport> reports = ask(valkey, targets, tls, view.withPods(sure), endings);
         SortedMap<NodeName, PodView> pods = new TreeMap<>(view.pods());
         pods.keySet().removeIf(name -> !sure.containsKey(name) && reports.containsKey(name));
@@ -52,17 +52,17 @@ public final class PodlessServers {
     /** Asks {@code targets}. Adds servers to them whose pods are gone and that may still run. */
     private static SortedMap<NodeName, NodeReport> ask(
             ValkeyPort valkey,
-            SortedMap<NodeName, ValkeyPort.Target> targets,
+            SortedMap<NodeName, Target> targets,
             Optional<Trust> tls,
             KubernetesView view,
             SortedMap<NodeName, Ledger.End> endings) {
         SortedMap<NodeName, NodeReport> reports = valkey.observe(List.copyOf(targets.values()));
-        SortedMap<NodeName, ValkeyPort.Target> suspects = suspects(view, reports.values(), endings);
+        SortedMap<NodeName, Target> suspects = suspects(view, reports.values(), endings);
         if (suspects.isEmpty()) {
             return reports;
         }
-        suspects.replaceAll((name, plain) -> new ValkeyPort.Target(
-                name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls, plain.mustBe()));
+        suspects.replaceAll((name, plain) ->
+                new Target(name, plain.ip(), plain.port(), plain.password(), plain.directives(), tls, plain.mustBe()));
         SortedMap<NodeName, NodeReport> all = new TreeMap<>(reports);
         valkey.observe(List.copyOf(suspects.values())).forEach((name, report) -> {
             if (mayBeThere(Objects.requireNonNull(view.records().get(name)), report)) {
@@ -80,9 +80,9 @@ public final class PodlessServers {
      * @param reports of the servers that have a pod
      * @param endings what was seen of the ends of pods
      */
-    static SortedMap<NodeName, ValkeyPort.Target> suspects(
+    static SortedMap<NodeName, Target> suspects(
             KubernetesView view, Collection<NodeReport> reports, SortedMap<NodeName, Ledger.End> endings) {
-        SortedMap<NodeName, ValkeyPort.Target> suspects = new TreeMap<>();
+        SortedMap<NodeName, Target> suspects = new TreeMap<>();
         Optional<Credentials> credentials = view.credentials();
         for (NodeRecord record : view.records().values()) {
             Optional<String> ip = record.status().podIp();
@@ -92,14 +92,13 @@ public final class PodlessServers {
                     && !hasEnded(record, endings)
                     && !isTaken(ip.get(), view)
                     && mayRun(record, reports)) {
-                suspects.put(
+                Target server = new Target(
                         record.name(),
-                        new ValkeyPort.Target(
-                                        record.name(),
-                                        ip.get(),
-                                        ServerConfig.CLIENT_PORT,
-                                        credentials.get().operator())
-                                .onlyIf(record.status().nodeId().orElseThrow()));
+                        ip.get(),
+                        ServerConfig.CLIENT_PORT,
+                        credentials.get().operator());
+                suspects.put(
+                        record.name(), server.onlyIf(record.status().nodeId().orElseThrow()));
             }
         }
         return suspects;

@@ -8,14 +8,14 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.observe.Credentials;
+import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
-import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.volume.Start;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,53 +51,47 @@ public final class ServerTargets {
     }
 
     /** Returns the servers to ask, for a caller that has no ledger. */
-    public static SortedMap<NodeName, ValkeyPort.Target> of(KubernetesPort.Present cluster, Instant now) {
-        return of(cluster, trust(cluster, Ledger.EMPTY.access()), Optional.empty(), Ledger.EMPTY, now);
+    public static SortedMap<NodeName, Target> of(KubernetesPort.Present cluster, Instant now) {
+        Optional<Trust> tls = trust(cluster, Ledger.EMPTY.access());
+        return of(cluster.view(), cluster.declaration().reach().mode(), tls, Optional.empty(), Ledger.EMPTY, now);
     }
 
-    public static SortedMap<NodeName, ValkeyPort.Target> of(
-            KubernetesPort.Present cluster,
-            Optional<Trust> tls,
-            Optional<ClusterSpec> spec,
-            Ledger ledger,
-            Instant now) {
-        return of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now);
-    }
-
-    static SortedMap<NodeName, ValkeyPort.Target> of(
+    /** Returns the servers to ask; none until the operator has its passwords. */
+    public static SortedMap<NodeName, Target> of(
             KubernetesView view,
             ClusterMode mode,
             Optional<Trust> tls,
             Optional<ClusterSpec> spec,
             Ledger ledger,
             Instant now) {
-        SortedMap<NodeName, ValkeyPort.Target> targets = new TreeMap<>();
+        SortedMap<NodeName, Target> targets = new TreeMap<>();
+        if (view.credentials().isEmpty()) {
+            return targets;
+        }
+        SecretText password = view.credentials().get().operator();
         // Most pods note the same directives, so each text is read once.
-        Map<List<Object>, SortedSet<String>> directives = new HashMap<>();
-        Optional<Credentials> credentials = view.credentials();
-        if (credentials.isPresent()) {
-            for (PodView pod : view.pods().values()) {
-                boolean runs = pod.phase() == PodView.Phase.RUNNING
-                        && !(pod.terminating() && canBeSkipped(pod, view, ledger, now));
-                if (runs && pod.ip().isPresent()) {
-                    targets.put(
-                            pod.name(),
-                            new ValkeyPort.Target(
-                                    pod.name(),
-                                    pod.ip().get(),
-                                    ServerConfig.CLIENT_PORT,
-                                    credentials.get().operator(),
-                                    directives.computeIfAbsent(
-                                            List.of(
-                                                    Optional.ofNullable(
-                                                            pod.annotations().get(Markers.DIRECTIVES)),
-                                                    pod.details().volume().isPresent(),
-                                                    pod.annotations().containsKey(Start.ANNOTATION)),
-                                            _ -> ServerConfig.directivesOf(pod, spec, view.clientObjects())),
-                                    tls,
-                                    mustBe(pod, view),
-                                    mode));
-                }
+        Map<List<Object>, SortedSet<String>> directivesByKind = new HashMap<>();
+        for (PodView pod : view.pods().values()) {
+            boolean runs = pod.phase() == PodView.Phase.RUNNING
+                    && !(pod.terminating() && canBeSkipped(pod, view, ledger, now));
+            if (runs && pod.ip().isPresent()) {
+                List<Object> kind = List.of(
+                        Optional.ofNullable(pod.annotations().get(Markers.DIRECTIVES)),
+                        pod.details().volume().isPresent(),
+                        pod.annotations().containsKey(Start.ANNOTATION));
+                SortedSet<String> directives = directivesByKind.computeIfAbsent(
+                        kind, _ -> ServerConfig.directivesOf(pod, spec, view.clientObjects()));
+                targets.put(
+                        pod.name(),
+                        new Target(
+                                pod.name(),
+                                pod.ip().get(),
+                                ServerConfig.CLIENT_PORT,
+                                password,
+                                directives,
+                                tls,
+                                mustBe(pod, view),
+                                mode));
             }
         }
         return targets;
@@ -108,16 +102,13 @@ public final class ServerTargets {
      * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
      */
     private static Optional<NodeId> mustBe(PodView pod, KubernetesView view) {
-        return pod.ready() && !pod.terminating()
-                ? Optional.empty()
-                : Optional.ofNullable(view.records().get(pod.name()))
-                        .flatMap(record -> record.status().nodeId());
+        return pod.ready() && !pod.terminating() ? Optional.empty() : Observations.recordedId(view, pod.name());
     }
 
     /** Returns the addresses at which a member may still run. */
-    public static Set<String> addresses(KubernetesView view, SortedMap<NodeName, ValkeyPort.Target> targets) {
+    public static Set<String> addresses(KubernetesView view, SortedMap<NodeName, Target> targets) {
         Set<String> addresses = new HashSet<>();
-        for (ValkeyPort.Target target : targets.values()) {
+        for (Target target : targets.values()) {
             addresses.add(target.ip());
         }
         for (PodView pod : view.pods().values()) {

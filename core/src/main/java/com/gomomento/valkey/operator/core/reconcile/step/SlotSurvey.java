@@ -12,7 +12,6 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Asks servers how much data their slots hold. The answer has a line for each slot, so it is asked for once, when slots are uneven
@@ -34,14 +33,9 @@ public final class SlotSurvey {
             SortedMap<NodeName, NodeReport> reports,
             Optional<ClusterSpec> spec,
             Ledger ledger) {
-        SortedMap<NodeName, Reachable> owners = new TreeMap<>();
-        reports.forEach((name, report) -> {
-            if (report instanceof Reachable owner
-                    && targets.containsKey(name)
-                    && !owner.self().slots().isEmpty()) {
-                owners.put(name, owner);
-            }
-        });
+        SortedMap<NodeName, Reachable> owners = Observations.answering(reports);
+        owners.keySet().retainAll(targets.keySet());
+        owners.values().removeIf(server -> server.self().slots().isEmpty());
         boolean worthAsking =
                 owners.values().stream().anyMatch(owner -> owner.memory().usedBytes() >= WORTH_ASKING);
         if (spec.isEmpty()

@@ -50,7 +50,7 @@ class FinalCheckTest {
     private final List<ValkeyPort.Target> asked = new ArrayList<>();
 
     private Optional<ActionResult> refusal(NodeReport before, NodeReport now) {
-        return FinalCheck.refusal(DELETE, observation(before), targets(), servers(now));
+        return new FinalCheck(observation(before), targets(), servers(now)).refusal(DELETE);
     }
 
     private static Observation observation(NodeReport report) {
@@ -190,7 +190,7 @@ class FinalCheckTest {
             }
         };
 
-        assertThat(FinalCheck.refusal(DELETE, before, both, servers)).contains(new ActionResult.AlreadyDone());
+        assertThat(new FinalCheck(before, both, servers).refusal(DELETE)).contains(new ActionResult.AlreadyDone());
     }
 
     /**
@@ -209,11 +209,11 @@ class FinalCheckTest {
         SortedMap<NodeName, ValkeyPort.Target> both = targets();
         both.put(owner, new ValkeyPort.Target(owner, "10.0.0.2", 6379, SecretText.of("password")));
 
-        assertThat(FinalCheck.refusal(DELETE, before, both, servers(owner, owning(SlotSet.of(7)))))
+        assertThat(new FinalCheck(before, both, servers(owner, owning(SlotSet.of(7)))).refusal(DELETE))
                 .isEmpty();
-        assertThat(FinalCheck.refusal(DELETE, before, both, servers(owner, SILENT)))
+        assertThat(new FinalCheck(before, both, servers(owner, SILENT)).refusal(DELETE))
                 .contains(new ActionResult.AlreadyDone());
-        assertThat(FinalCheck.refusal(DELETE, before, both, servers(owner, owning(SlotSet.EMPTY))))
+        assertThat(new FinalCheck(before, both, servers(owner, owning(SlotSet.EMPTY))).refusal(DELETE))
                 .contains(new ActionResult.AlreadyDone());
     }
 
@@ -256,6 +256,6 @@ class FinalCheckTest {
     }
 
     private List<ValkeyAction> lateClaims(ValkeyAction command, NodeReport now) {
-        return FinalCheck.lateClaims(List.of(command), observation(owning(SlotSet.EMPTY)), targets(), servers(now));
+        return new FinalCheck(observation(owning(SlotSet.EMPTY)), targets(), servers(now)).lateClaims(List.of(command));
     }
 }

@@ -1,0 +1,33 @@
+package com.gomomento.valkey.operator.core.reconcile.step;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Look-ups in an observation that several parts of a step need. */
+public final class Observations {
+
+    private Observations() {}
+
+    /** Returns the reports of the servers that have answered, in a new map. */
+    public static SortedMap<NodeName, Reachable> answering(SortedMap<NodeName, NodeReport> reports) {
+        SortedMap<NodeName, Reachable> servers = new TreeMap<>();
+        reports.forEach((name, report) -> {
+            if (report instanceof Reachable server) {
+                servers.put(name, server);
+            }
+        });
+        return servers;
+    }
+
+    /** Returns the node id in the status of a member's ValkeyNode. */
+    public static Optional<NodeId> recordedId(KubernetesView view, NodeName member) {
+        return Optional.ofNullable(view.records().get(member))
+                .flatMap(record -> record.status().nodeId());
+    }
+}

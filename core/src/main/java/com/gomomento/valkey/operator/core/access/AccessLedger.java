@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What servers have told of their users and certificates. Without it, they are asked again.
+ * What servers have reported about their users and certificates. If it is lost, the servers are asked again.
  *
  * @param users the last comparison of each server's users with a file
  * @param rulings by kind of server, then by the rules of a permission
@@ -25,7 +25,7 @@ public record AccessLedger(
         SortedMap<NodeName, TlsCheck> certificates,
         Optional<MountedCertificates> mounted,
         Optional<AclFile> file) {
-    /** Knows nothing. */
+    /** The ledger before any server was asked. */
     public static final AccessLedger EMPTY =
             new AccessLedger(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), Optional.empty());
 
@@ -61,7 +61,7 @@ public record AccessLedger(
      * @param server its node id
      * @param served its certificate and directives
      * @param due when to ask again
-     * @param refused the files that it has and does not take
+     * @param refused the fingerprint of the mounted TLS files, if the server refuses to load them
      */
     public record TlsCheck(NodeId server, ServedCertificate served, Instant due, Optional<Fingerprint> refused) {}
 }

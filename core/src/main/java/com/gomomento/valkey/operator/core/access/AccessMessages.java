@@ -12,7 +12,7 @@ public final class AccessMessages {
 
     private AccessMessages() {}
 
-    /** A server does not take a rule that {@code user} has from these roles. */
+    /** Reports that a server refuses an ACL rule which {@code user} has from these roles. */
     public static Reason refusedRule(String user, List<String> roles, Ruling.Refused ruling, String version) {
         String source = roles.isEmpty() ? "" : " from ValkeyRole '" + String.join("', '", roles) + "'";
         return new Reason(
@@ -21,12 +21,12 @@ public final class AccessMessages {
                         + " refuses: " + ruling.reason() + "; all users stay as they are until it is corrected");
     }
 
-    /** Kubernetes or a server has refused what {@code action} names. */
+    /** Reports that Kubernetes or a server has refused what {@code action} names. */
     public static Reason refused(String action, String reason) {
         return new Reason(Reason.Kind.REFUSED, "could not " + action + ": " + reason);
     }
 
-    /** Somebody has given a server more users, or larger ones, than the operator reads. {@code why} names the limit. */
+    /** Reports that a server has more users, or larger ones, than the operator reads. {@code why} names the limit. */
     public static Reason excessiveUsers(NodeName server, String why) {
         return new Reason(
                 Reason.Kind.REFUSED,
@@ -34,12 +34,12 @@ public final class AccessMessages {
                         + "; they are replaced by those of the spec unless the cluster is paused");
     }
 
-    /** Some members have other users, or have not told theirs. */
+    /** Reports that some members have outdated users, or have not listed their users. */
     public static Reason usersUnderWay(int members, Set<NodeName> lagging) {
         return new Reason(Reason.Kind.PROGRESS, "updating the users, " + progress(members, lagging));
     }
 
-    /** The internal passwords are being changed, and the next step waits for these members. */
+    /** Reports that the internal passwords are being rotated, and that the next step waits for these members. */
     public static Reason rotating(Set<NodeName> lagging) {
         return new Reason(
                 Reason.Kind.PROGRESS,
@@ -47,7 +47,7 @@ public final class AccessMessages {
                         + (lagging.isEmpty() ? "" : ", waiting for " + names(lagging)));
     }
 
-    /** Some members have other TLS files or settings, or have not shown theirs. */
+    /** Reports that some members have outdated TLS files or settings, or have not completed a handshake. */
     public static Reason certificatesUnderWay(int members, Set<NodeName> lagging) {
         return new Reason(
                 Reason.Kind.PROGRESS,
@@ -56,7 +56,7 @@ public final class AccessMessages {
                         : "updating the TLS files and settings, " + progress(members, lagging));
     }
 
-    /** A server has new TLS files and does not take them. */
+    /** Reports that a server refuses to load its new TLS files. */
     public static String refusedFiles(String secret, NodeName server) {
         return "TLS Secret \"" + secret + "\": the server refuses its key or certificates; the log of pod " + server
                 + " says why";
@@ -71,7 +71,7 @@ public final class AccessMessages {
                 + (members.size() > NAMED ? ", ..." : "");
     }
 
-    /** A rule names a command that the servers don't know yet, while a rolling update brings modules. */
+    /** Reports that an ACL rule names a command which the servers don't know yet, while a rolling update brings modules. */
     public static Reason ruleAwaitsModules(String user, String rule) {
         return new Reason(
                 Reason.Kind.UNSUPPORTED,

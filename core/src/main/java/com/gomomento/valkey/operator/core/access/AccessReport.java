@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far users and certificates are in force, for the planner.
+ * Tells the planner which servers have the wanted users and certificates.
  *
  * @param users empty if running servers can't be given users
  * @param tls empty without TLS
@@ -23,7 +23,7 @@ public record AccessReport(
         List<Reason> reasons,
         List<Journal.Entry> warnings,
         List<NodeName> awaitingFiles) {
-    /** Nothing was looked at. */
+    /** The report of a step that has checked nothing. */
     public static final AccessReport NONE =
             new AccessReport(Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
 
@@ -35,15 +35,15 @@ public record AccessReport(
     }
 
     /**
-     * The users.
+     * The state of the ACL users.
      *
      * @param file what new pods are to start with; empty if that is unknown
-     * @param proven the members that have listed just these users
+     * @param proven the members that have listed exactly these users
      */
     public record Users(Optional<AclFile> file, List<NodeName> proven) {}
 
     /**
-     * The certificates.
+     * The state of the TLS certificates.
      *
      * @param fault what is wrong with the user's Secret
      * @param mounted whether a new pod finds its files

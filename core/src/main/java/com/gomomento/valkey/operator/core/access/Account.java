@@ -21,7 +21,7 @@ public record Account(String name, List<String> logins, List<String> permissions
     /** The user that a connection is until it logs in. */
     public static final String DEFAULT = "default";
 
-    /** Words that only some releases print, and that allow nothing. */
+    /** Only some Valkey releases print these words, and they grant no right. */
     private static final Set<String> IDLE = Set.of("", "sanitize-payload", "alldbs");
 
     private static final Set<String> SWITCHES = Set.of("on", "off", "nopass");

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What is in a set of {@link TlsFiles}, whatever the time and the cluster. */
+/** The result of parsing a set of {@link TlsFiles}. It depends neither on the time nor on the cluster. */
 public sealed interface Examination {
-    /** No server can use them. {@code fault} is a clause that names the file, and quotes nothing of the key. */
+    /** No server can use the files. {@code fault} is a clause that names the file, and quotes nothing of the key. */
     record Faulty(String fault) implements Examination {}
 
     /**
      * Key, certificate and CA fit together.
      *
-     * @param files the same files in the spelling that every server reads
+     * @param files the same files in a format that every server reads
      * @param serial of the server's certificate, in hex
      * @param names its DNS names, in lower case
      * @param chain from the server's certificate to its root

@@ -38,13 +38,13 @@ import java.util.stream.Stream;
 public record ExporterLogins(
         SortedMap<String, SecretText> passwords, Optional<Earlier> earlier, Optional<Needs> needs) {
 
-    /** No exporter. */
+    /** The logins of a cluster without exporters. */
     public static final ExporterLogins NONE = new ExporterLogins(new TreeMap<>(), Optional.empty(), Optional.empty());
 
-    /** A kubelet that misses the touch of a pod delivers its files within 90 s. */
+    /** A kubelet delivers a changed Secret within 90 s, even if it misses the change of the pod's annotation. */
     private static final Duration DELIVERY = Duration.ofMinutes(3);
 
-    /** Those of the shipped role {@code exporter}. {@code CONFIG GET} would show the password of the replicas. */
+    /** The rights of the shipped role {@code exporter}. {@code CONFIG GET} would show the password of the replicas. */
     private static final String RIGHTS =
             "-@all +ping +info +client|setname +cluster|info +latency|latest +latency|histogram +slowlog|len";
 
@@ -62,7 +62,7 @@ public record ExporterLogins(
         passwords = Check.sortedCopy(passwords);
     }
 
-    /** The hash of a password, and when it ends. */
+    /** The hash of a password, and when the password expires. */
     public record Earlier(String hash, Instant until) {
         @Override
         public String toString() {
@@ -71,7 +71,7 @@ public record ExporterLogins(
     }
 
     /**
-     * What an exporter must have. Those in pods of earlier releases keep what they started with, so they can't follow a change of it.
+     * What an exporter needs to log in. Exporters in pods of earlier releases keep what they started with, so they can't follow a change.
      *
      * @param login a word that differs for each password; never print it
      * @param certificate whether servers ask for one
@@ -169,7 +169,7 @@ public record ExporterLogins(
         return new ExporterLogins(next, nextEarlier, nextNeeds);
     }
 
-    /** Prefers a password that servers take. So the last one stays while the Secret is missing, or is ahead of {@code passwordHashes}. */
+    /** Prefers a password that servers accept. So the last password stays while the Secret is missing, or is ahead of {@code passwordHashes}. */
     private Optional<SecretText> password(
             String name, Optional<SecretText> given, List<Account> clients, SecretText operator) {
         if (name.equals(InternalUsers.EXPORTER)) {

@@ -27,10 +27,10 @@ import java.util.stream.Stream;
  */
 public record PasswordHistory(SortedMap<String, List<String>> present, List<Overwritten> overwritten) {
 
-    /** Knows no password. */
+    /** The history without any password. */
     public static final PasswordHistory NONE = new PasswordHistory(new TreeMap<>(), List.of());
 
-    /** So many overwritten passwords of one key are valid at most. A tool that writes all the time must not fill the Secret. */
+    /** At most this many overwritten passwords of one key are valid. A tool that writes all the time must not fill the Secret. */
     public static final int MOST_OVERWRITTEN = 8;
 
     private static final String HASHES = "([0-9a-f]{64}(?:,[0-9a-f]{64})?)";
@@ -146,7 +146,7 @@ public record PasswordHistory(SortedMap<String, List<String>> present, List<Over
         return new PasswordHistory(nextPresent, nextOverwritten);
     }
 
-    /** Returns the history for a spec that can't be used. Nothing begins then, but what has begun ends on time. */
+    /** Returns the history for a spec that can't be used. No grace period begins then, but those that have begun end on time. */
     public PasswordHistory at(Instant now) {
         return new PasswordHistory(
                 present,

@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Compares the rules of two permissions, as {@code ACL LIST} words them. */
+/** Compares the rules of two permissions, as {@code ACL LIST} prints them. */
 final class Permission {
     private Permission() {}
 

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Leads servers from the files that they have to those of the user, so that each trusts the certificate of every other at all times.
+ * Moves servers from their present TLS files to the user's new ones, so that each server trusts the certificate of every other at all times.
  * A certificate of the same CA is offered at once. A new CA takes three steps, each after all servers have taken the one before:
  *
  * <ol>
@@ -54,7 +54,7 @@ public record Renewal(Examination.Sound proven, Examination.Sound offered, Strin
         Examination.Sound own = isOffered || accepted || expired ? wanted : base;
         TlsFiles next = with(own, Stream.concat(base.authorities().stream(), wanted.authorities().stream()), now);
         if (next.authorities().length() > CaBundles.LONGEST_FOR_SERVERS) {
-            // Two large bundles don't fit. Of the old one, servers need only the CAs of each other.
+            // Two large bundles don't fit. Of the old one, servers need only each other's CAs.
             Stream<Examination.Certificate> needed =
                     base.authorities().stream().filter(authority -> trusted.contains(authority.pem()));
             next = with(own, Stream.concat(needed, wanted.authorities().stream()), now);

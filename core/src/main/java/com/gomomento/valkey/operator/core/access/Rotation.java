@@ -17,7 +17,7 @@ public record Rotation(Credentials previous, Credentials next) {
      * Returns the write that comes next, if any.
      *
      * @param asked the value of the user's annotation; empty without it
-     * @param everywhere whether all servers, and the file for new ones, have what the present step asks for
+     * @param everywhere whether all servers, and the file for new ones, have the passwords of the present stage
      */
     public static Optional<SecretWrite> step(
             String asked, Credentials current, Optional<Rotation> begun, boolean everywhere) {

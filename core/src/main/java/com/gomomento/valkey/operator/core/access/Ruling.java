@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.access;
 
-/** What a server makes of the rules of one permission. */
+/** Whether a server accepts the ACL rules of one permission. */
 public sealed interface Ruling {
-    /** It takes them, and lists them in these words. */
+    /** The server accepts the rules, and {@code ACL LIST} prints them as {@code wording}. */
     record Accepted(String wording) implements Ruling {}
 
-    /** It does not take {@code rule}, for this reason of its own. */
+    /** The server refuses {@code rule}, and gives this reason. */
     record Refused(String rule, String reason) implements Ruling {}
 }

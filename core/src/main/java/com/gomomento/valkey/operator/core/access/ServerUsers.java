@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * The users of one server.
  *
- * @param accounts as {@code ACL LIST} words them; none if the operator may not read them
+ * @param accounts as {@code ACL LIST} prints them; none if the operator may not read them
  * @param replication the password with which it logs in to other members; empty if it has none, or does so as another user
  * @param excess why its users could not be read, as a clause, if they are too many or too large
  */
@@ -41,7 +41,7 @@ public record ServerUsers(List<Account> accounts, Optional<SecretText> replicati
                 .anyMatch(operator -> operator.rules().contains("+acl|setuser"));
     }
 
-    /** Returns what makes these users those of {@code wanted}. */
+    /** Returns the changes that turn these users into {@code wanted}. */
     public Changes changesTo(ServerUsers wanted) {
         SortedMap<String, Account> surplus = new TreeMap<>();
         accounts.forEach(account -> surplus.put(account.name(), account));
@@ -64,7 +64,7 @@ public record ServerUsers(List<Account> accounts, Optional<SecretText> replicati
     }
 
     /**
-     * What one server is told, in this order and in one round trip. So no crash of the operator leaves a revoked connection open.
+     * The changes that one server gets, in this order and in one round trip. So no crash of the operator leaves a revoked connection open.
      *
      * @param set users to create or to replace
      * @param disconnect users whose connections are closed
@@ -91,7 +91,7 @@ public record ServerUsers(List<Account> accounts, Optional<SecretText> replicati
             this(set, disconnect, delete, replication, Duration.ZERO);
         }
 
-        /** True if there is nothing to tell. */
+        /** True if nothing has to change. */
         public boolean isEmpty() {
             return set.isEmpty() && disconnect.isEmpty() && delete.isEmpty() && replication.isEmpty();
         }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param certificate {@code tls.crt}: its own certificate, then intermediate ones
  * @param key {@code tls.key}; never print it
- * @param authorities {@code ca.crt}: whose certificates it trusts
+ * @param authorities {@code ca.crt}: the CAs that it trusts
  */
 public record TlsFiles(String certificate, String key, String authorities) {
     /** Folder in which the container finds them. */
@@ -48,7 +48,7 @@ public record TlsFiles(String certificate, String key, String authorities) {
         return Fingerprint.of(certificate, key, authorities);
     }
 
-    /** Returns the beginning of file names that only this content has. A server that runs with such names has read just these files. */
+    /** Returns a prefix for file names that is unique to this content. A server that is configured with these names has read exactly these files. */
     public String prefix() {
         return fingerprint() + "-";
     }

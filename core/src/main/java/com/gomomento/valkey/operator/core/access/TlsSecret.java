@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Validates the user's TLS Secret. Users' alerts match the sentences that v0.6 has, too. */
+/** Validates the user's TLS Secret. Users' alerts match on the messages that v0.6 also has. */
 public final class TlsSecret {
     /** The Secret that pods mount holds up to four copies of a file, and Kubernetes allows it 1 MiB. */
     private static final int LONGEST_FILE = 64 << 10;
@@ -86,7 +86,7 @@ public final class TlsSecret {
         return key + " has " + length + " bytes, allowed is up to " + limit;
     }
 
-    /** {@code name} says where the files come from. */
+    /** Checks the content of the files. {@code name} says in messages where they come from. */
     private static Examination judge(
             TlsFiles files,
             String name,
@@ -106,7 +106,7 @@ public final class TlsSecret {
         };
     }
 
-    /** Returns the files for servers that ask for certificates as this cluster's do. The cluster bus always asks. */
+    /** Checks that the files suit {@code spec.tls.clientAuth}, and returns what servers get. The cluster bus always asks for a client certificate. */
     private static Examination forClientAuth(Examination.Sound sound, String name, ClusterDeclaration cluster) {
         boolean asksClients = cluster.tls().clientAuth() != Tls.ClientAuth.NONE;
         boolean standalone = cluster.reach().isStandalone();

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  */
 public record Ancestry(List<Ancestor> ancestors, Optional<Source> source) {
 
-    /** The data began in this cluster. */
+    /** The ancestry of a cluster that began empty. */
     public static final Ancestry NONE = new Ancestry(List.of(), Optional.empty());
 
     /**
      * A ValkeyCluster of the same namespace that had the data before.
      *
-     * @param until when the backup was taken with which the data left it. Its later backups hold other data, for example after the
-     *     mistake that was the reason for the restore. Empty if the data left it with its pods or volumes.
+     * @param until the time of the backup from which the data was restored. The ancestor's later backups hold other data, for example after the
+     *     mistake that was the reason for the restore. Empty if its pods or volumes were taken over.
      */
     public record Ancestor(String name, String uid, Optional<Instant> until) {
 
@@ -62,7 +62,7 @@ public record Ancestry(List<Ancestor> ancestors, Optional<Source> source) {
         ancestors = List.copyOf(distinct);
     }
 
-    /** Returns the ancestry of data that has left these clusters of one name with their pods or volumes. */
+    /** Returns the ancestry of data that was taken over with the pods or volumes of these clusters, which all had this name. */
     public static Ancestry of(String name, List<String> uids) {
         return new Ancestry(
                 uids.stream()

@@ -35,7 +35,7 @@ public record Backup(
      */
     public record Note(Optional<String> original, boolean written) {
 
-        /** Nothing was restored, and nothing is to be written. */
+        /** The object was never restored, and needs no write. */
         public static final Note NONE = new Note(Optional.empty(), true);
     }
 
@@ -52,7 +52,10 @@ public record Backup(
         this(name, uid, version, createdAt, clusterRef, scheduled, keep, status, Note.NONE);
     }
 
-    /** Annotation: {@code true} hides a backup from retention; {@code false} lets retention take one from before a loss of data. */
+    /**
+     * With {@code true} in this annotation, retention never deletes the backup. With {@code false}, retention may delete it even if it is from before
+     * a loss of data.
+     */
     public static final String KEEP = "valkey.gomomento.com/keep";
 
     /** Orders backups by their age, the oldest first. */

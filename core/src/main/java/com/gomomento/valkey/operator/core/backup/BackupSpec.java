@@ -22,7 +22,7 @@ public record BackupSpec(
      * @param count 1 or more
      */
     public record Retention(Optional<Integer> count, Optional<Duration> maxAge) {
-        /** Keeps every backup. */
+        /** The retention that keeps every backup. */
         public static final Retention FOR_EVER = new Retention(Optional.empty(), Optional.empty());
 
         /** Checks the count. */

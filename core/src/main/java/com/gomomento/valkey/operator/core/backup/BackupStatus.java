@@ -34,7 +34,7 @@ public record BackupStatus(
     }
 
     /**
-     * Which cluster it is of, and where it is kept.
+     * The cluster that was backed up, and the store that has the files.
      *
      * @param ancestors those of that cluster. A cluster that is restored from the backup inherits them.
      */
@@ -51,7 +51,7 @@ public record BackupStatus(
         }
     }
 
-    /** What it holds. */
+    /** The time and the size of the backup's data. */
     public record Content(Instant takenAt, long keys, long bytes) {}
 
     /** Returns a copy with another message. */

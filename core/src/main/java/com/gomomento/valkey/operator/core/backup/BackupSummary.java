@@ -16,7 +16,7 @@ public record BackupSummary(
         Optional<String> lastBackup,
         Optional<Instant> next,
         Optional<Instant> lastLoss) {
-    /** Nothing has happened, and nothing is due. */
+    /** The summary of a cluster without backups, schedule or lost data. */
     public static final BackupSummary NONE =
             new BackupSummary(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record BackupView(
         List<Backup> backups, Optional<Backup> referred, List<Mover> movers, List<Backup> ofAncestors) {
-    /** There are none. */
+    /** The view without ValkeyBackups and movers. */
     public static final BackupView NONE = new BackupView(List.of(), Optional.empty(), List.of());
 
     /** What users are told if the adapter gives no view. */
@@ -67,7 +67,7 @@ public record BackupView(
                 .toList();
     }
 
-    /** Returns the backup that is taken now, or next. One that has begun keeps its turn, also while it waits for a mover. */
+    /** Returns the backup that is taken now, or next. A backup that has begun stays first, also while it waits for a mover. */
     public Optional<Backup> current() {
         return backups.stream()
                 .filter(Backup::isUnfinished)

@@ -23,7 +23,7 @@ public record Fill(
         Optional<String> backup,
         Attempt attempt,
         MoverReport.Progress progress) {
-    /** Annotation: each new value repeats a restore or an import that was refused. */
+    /** Each new value of this annotation repeats a restore or an import that was refused. */
     public static final String RETRY = "valkey.gomomento.com/retry";
 
     /** {@code state}. */
@@ -44,7 +44,7 @@ public record Fill(
             shards = shards.stream().distinct().sorted().toList();
         }
 
-        /** Returns these slots and shards, and those. */
+        /** Returns a copy with further slots and shards. */
         public Lost plus(SlotSet moreSlots, Collection<ShardId> moreShards) {
             return new Lost(
                     slots.plus(moreSlots),
@@ -62,7 +62,7 @@ public record Fill(
      */
     public record Attempt(int number, String inputs, int failures, Optional<Instant> retryAt) {}
 
-    /** Returns a fill that has just become necessary. */
+    /** Returns a Pending restore or import. */
     public static Fill begin(MoverUser user, Optional<Lost> lost, int attemptsBefore) {
         return new Fill(
                 user,

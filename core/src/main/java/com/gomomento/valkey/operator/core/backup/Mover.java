@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The pod that moves data for a cluster. Its name follows from the cluster and the user, so the API server lets only one of a kind exist.
  *
- * @param user with which it logs in. One that deletes files counts as {@link MoverUser#BACKUP}.
+ * @param user with which it logs in. A mover that deletes files counts as {@link MoverUser#BACKUP}.
  * @param token {@link MoverTask#token}
  * @param sources the members from which it takes snapshots
  * @param deadline until when it may run on, if it is being deleted

@@ -12,9 +12,9 @@ import java.util.Optional;
 /**
  * What one mover is to do.
  *
- * @param token tells this task from every other one of the cluster
+ * @param token identifies this task among those of the cluster
  * @param servers empty if it only deletes files
- * @param serverSize what each server asks for. The mover takes the same if its namespace refuses the usual size.
+ * @param serverSize the resources of each server. The mover takes the same if its namespace refuses the usual size.
  */
 public record MoverTask(String token, Job job, Optional<Servers> servers, Optional<Resources> serverSize) {
 

@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.backup;
 import java.util.Optional;
 
 /**
- * Where backups are kept, and as whom the mover goes there.
+ * Where backups are kept, and with which ServiceAccount the mover accesses them.
  *
  * @param serviceAccountName of the mover's pod; empty for a pod without any token
  */

@@ -30,7 +30,10 @@ final class AccessRules {
     private static final Pattern CATEGORY = Pattern.compile("[A-Za-z0-9_-]+");
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z0-9_.-]+(\\|[A-Za-z0-9_.:-]+)?");
 
-    /** In characters. A role counts once for each permission that names it, so a short spec can ask for very long rules. */
+    /**
+     * The limit for the rules of all users, in characters. A role counts once for each permission that names it, so a short spec can ask for very
+     * long rules.
+     */
     private static final int MOST_RULES = 512 << 10;
 
     /** In bytes. Valkey takes no longer argument from a client that has not logged in. */

@@ -3,11 +3,12 @@ package com.gomomento.valkey.operator.core.declare;
 import java.util.List;
 
 /**
- * {@code status.config} of a ValkeyCluster: the shared configuration that it has taken. It keeps this one while a newer one waits.
+ * {@code status.config} of a ValkeyCluster, which is the shared configuration that the cluster runs. It stays while a newer one waits for its
+ * rollout.
  *
  * @param config what new pods are made from
  * @param phase how far the cluster has come with it
- * @param changes the {@link SharedConfig#sources} in whose rollouts the cluster has a place, until it is done
+ * @param changes the {@link SharedConfig#sources} in whose rollouts the cluster counts until it is done
  */
 public record AppliedConfig(SharedConfig config, Phase phase, List<String> changes) {
 
@@ -23,15 +24,15 @@ public record AppliedConfig(SharedConfig config, Phase phase, List<String> chang
 
     /** How far a cluster has come with a change. */
     public enum Phase {
-        /** Its turn has come, and nothing was planned with the change yet. */
+        /** The cluster's turn has come, and nothing was planned with the change yet. */
         STARTING("Starting"),
         /** Its pods are getting the change. */
         UPDATING("Updating"),
         /** The change can't run, or the cluster has needed help since it began. */
         FAILED("Failed"),
-        /** It was Invalid before the change and still is, so it says nothing about the change. */
+        /** The cluster was Invalid before the change and still is, so its state says nothing about the change. */
         SKIPPED("Skipped"),
-        /** It was Active with the change. */
+        /** The cluster has been Active with the change. */
         DONE("Done");
 
         private final String word;

@@ -35,7 +35,9 @@ public record CaSource(Kind kind, String name, String key) {
         }
     }
 
-    /** Returns the name under which {@link Catalog#secrets} has the object. That of a ConfigMap has a slash, so no Secret has it. */
+    /**
+     * Returns the name under which {@link Catalog#secrets} has the object. The name for a ConfigMap has a slash, so it can't be the name of a Secret.
+     */
     public String catalogName() {
         return kind == Kind.SECRET ? name : kind.word() + "/" + name;
     }

@@ -41,7 +41,7 @@ import java.util.TreeMap;
  * @param paused {@code spec.paused}: observe and report, but change nothing
  * @param tls the rest of {@code spec.tls}; counts only with {@code tlsSecret}
  * @param rotation the annotation {@link #ROTATE}; empty without it
- * @param dnsDomain of the Kubernetes that it is in
+ * @param dnsDomain the DNS domain of Kubernetes, such as {@code cluster.local}
  * @param requests its annotations with the operator's prefix
  * @param podOptions further fields of its pods
  * @param details further fields
@@ -70,10 +70,10 @@ public record ClusterDeclaration(
         PodOptions podOptions,
         DeclarationDetails details) {
 
-    /** Annotation: each new value asks for new passwords of the internal users. */
+    /** Each new value of this annotation asks for new passwords of the internal users. */
     public static final String ROTATE = SpecResolver.RESERVED_PREFIX + "rotate-credentials";
 
-    /** Annotation: a time. From then on, pods that are older are replaced in a rolling update. */
+    /** This annotation has a time. From that time on, older pods are replaced in a rolling update. */
     public static final String RESTART = SpecResolver.RESERVED_PREFIX + "restart-at";
 
     /** Copies the collections. */

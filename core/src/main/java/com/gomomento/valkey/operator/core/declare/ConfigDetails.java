@@ -5,7 +5,7 @@ import java.util.Objects;
 /** Further fields of a ValkeyConfig. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class ConfigDetails {
 
-    /** Nothing further. */
+    /** All fields have their defaults. */
     public static final ConfigDetails NONE = new ConfigDetails(RolloutLimits.NONE, 0);
 
     private final RolloutLimits rollout;

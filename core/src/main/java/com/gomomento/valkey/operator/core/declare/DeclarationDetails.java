@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Further fields of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class DeclarationDetails {
 
-    /** Nothing further. */
+    /** All fields have their defaults. */
     public static final DeclarationDetails NONE = new DeclarationDetails(
             Reach.DEFAULT,
             Optional.empty(),

@@ -16,7 +16,7 @@ final class ImageModules {
     private static final int MOST_ARGS = 64;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
 
-    /** Of a value that is wrong, a message shows this many characters. */
+    /** A message shows this many characters of a wrong value. */
     private static final int SHOWN = 80;
 
     private ImageModules() {}

@@ -3,10 +3,10 @@ package com.gomomento.valkey.operator.core.declare;
 import java.time.Duration;
 import java.util.Objects;
 
-/** How a user logs in, and what becomes of a login that is taken away. Begin with {@link #DEFAULT}. Immutable. */
+/** How a user logs in, and what happens when a password is revoked. Begin with {@link #DEFAULT}. Immutable. */
 public final class LoginOptions {
 
-    /** The user needs a password, and a password that is taken away ends at once, with the user's connections. */
+    /** The user needs a password, and a revoked password ends at once, which closes the user's connections. */
     public static final LoginOptions DEFAULT = new LoginOptions(false, 0, false);
 
     /** The longest {@link #gracePeriodSeconds} that a spec may have. */

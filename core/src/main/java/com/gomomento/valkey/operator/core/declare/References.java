@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** The objects that a ValkeyCluster refers to, directly or through its ValkeyConfig and the bases of that. */
+/** Finds the objects that a ValkeyCluster refers to, directly or through its ValkeyConfig and that ValkeyConfig's bases. */
 public final class References {
 
     /** Each Secret is read by itself, and again before every change of users. */

@@ -51,7 +51,7 @@ public record Restrictions(
                 .filter(config ->
                         config.baseRef().isEmpty() && config.restrictions().equals(NONE))
                 .isPresent()) {
-            // The usual case, which every step meets.
+            // Most ValkeyConfigs have no base and no restrictions, and every step comes here.
             return Optional.empty();
         }
         List<ConfigChain.Sourced<Restrictions>> chain = inForce(cluster, catalog);

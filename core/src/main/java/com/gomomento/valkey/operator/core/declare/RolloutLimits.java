@@ -37,7 +37,7 @@ public record RolloutLimits(Optional<String> maxClusters, Optional<Integer> maxF
                                 own.maxClusters.or(base::maxClusters), own.maxFailed.or(base::maxFailed)));
     }
 
-    /** Returns how many of so many clusters may update at a time. A percentage is rounded up. */
+    /** Returns how many of these {@code clusters} may update at a time. A percentage is rounded up. */
     public int atATime(int clusters) {
         String text = maxClusters.orElse(DEFAULT_MAX_CLUSTERS);
         int number = Integer.parseInt(text.replace("%", "").strip());

@@ -34,7 +34,7 @@ public record SharedConfig(
         Optional<Exporter> exporter,
         SortedMap<String, String> sources) {
 
-    /** In characters. The status of each cluster has a copy, and must stay readable. */
+    /** The size limit, in characters. The status of each cluster has a copy, and must stay readable. */
     private static final int LONGEST = 64 << 10;
 
     private static final String CONFIG = "ValkeyConfig/";
@@ -119,12 +119,12 @@ public record SharedConfig(
         return changed.isEmpty() ? List.of(CONFIG + name) : changed;
     }
 
-    /** Returns the catalog of one cluster in which servers are as this says, while users and restrictions are today's. */
+    /** Returns a catalog for one cluster that has the servers of this configuration, and the users and restrictions of {@code today}. */
     public Catalog placedIn(Catalog today, ClusterDeclaration cluster) {
         SortedMap<String, Catalog.Entry<Catalog.Config>> configs = new TreeMap<>();
         for (String each : References.configs(cluster, today)) {
             Catalog.Config config = References.config(today, each).orElseThrow();
-            // Bases lose their part, because this has what they contributed.
+            // Bases are emptied, because this configuration includes their values.
             Optional<SharedConfig> own = Optional.of(this).filter(_ -> each.equals(name));
             configs.put(
                     each,

@@ -133,7 +133,7 @@ public final class SpecResolver {
                 declaration.endpoint(tlsSecret));
     }
 
-    /** Pods note their options, so that a pod that can't start is made anew when these change, as it is for new annotations. */
+    /** Adds a digest of the pod options. So a pod that can't start is replaced when the options change, as it is for new annotations. */
     private static SortedMap<String, String> podAnnotations(ClusterDeclaration declaration) {
         SortedMap<String, String> annotations = new TreeMap<>(declaration.podAnnotations());
         PodOptions options = declaration.podOptions();

@@ -60,7 +60,7 @@ public final class Tenant {
         return awaited;
     }
 
-    /** Returns why the catalog lacks this Secret; empty if it has it, or if there is no such Secret. */
+    /** Returns why the catalog lacks this Secret; empty if the catalog has it, or if there is no such Secret. */
     public Optional<String> unreadSecret(String name) {
         return Optional.ofNullable(unreadSecrets.get(name));
     }

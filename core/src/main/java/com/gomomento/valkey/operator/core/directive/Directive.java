@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * One directive as some releases know it.
+ * The definition of one directive in a range of Valkey releases.
  *
  * @param name in lower case
- * @param first release that has it so
- * @param last release that has it so
+ * @param first the first release with this definition
+ * @param last the last release with this definition
  * @param live true if a running server can change it
  * @param type of its value
  * @param choices the words that it takes, or its least and greatest number
@@ -38,7 +38,7 @@ public record Directive(
     private static final Map<String, List<Directive>> BY_NAME =
             ALL.stream().collect(Collectors.groupingBy(Directive::name));
 
-    /** Other names that follow no rule. The name that all releases know stands for both. */
+    /** Aliases that follow no rule, each with the name that all releases know. */
     private static final Map<String, String> RENAMED = Map.of(
             "lua-time-limit", "busy-reply-threshold",
             "lua-enable-deprecated-api", "lua-enable-insecure-api",
@@ -48,7 +48,7 @@ public record Directive(
     private static final Map<String, String> BY_LETTERS = BY_NAME.keySet().stream()
             .collect(Collectors.toMap(Directive::letters, Directive::present, (same, _) -> same));
 
-    /** The same by the names as servers spell them, because nearly everybody does. */
+    /** Like {@link #BY_LETTERS}, but by the exact names. Nearly all users write these, and the look-up is faster. */
     private static final Map<String, String> BY_SPELLING = BY_NAME.keySet().stream()
             .collect(Collectors.toMap(name -> name, name -> BY_LETTERS.getOrDefault(letters(name), name)));
 
@@ -70,7 +70,7 @@ public record Directive(
         LIST
     }
 
-    /** Returns all, by name and then by release. */
+    /** Returns all definitions, ordered by name and then by release. */
     public static List<Directive> all() {
         return ALL;
     }
@@ -84,12 +84,12 @@ public record Directive(
         return known != null ? known : BY_LETTERS.getOrDefault(letters(typed), typed.toLowerCase(Locale.ROOT));
     }
 
-    /** Returns how the newest release with this directive has it. */
+    /** Returns the newest definition of this directive. */
     public static Optional<Directive> of(String name) {
         return Optional.ofNullable(BY_NAME.get(name)).map(List::getLast);
     }
 
-    /** Returns how a release has this directive; empty if it has none of that name. */
+    /** Returns the definition of this directive in a release; empty if the release lacks it. */
     public static Optional<Directive> of(String name, ServerVersion version) {
         ServerVersion release = new ServerVersion(version.major(), version.minor(), 0);
         for (Directive row : BY_NAME.getOrDefault(name, List.of())) {

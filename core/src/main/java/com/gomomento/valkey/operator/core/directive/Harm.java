@@ -5,12 +5,12 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Values that a server takes, and with which a cluster loses data, locks everybody out, or can't be repaired. */
+/** Finds values that a server accepts, but with which a cluster loses data, locks everybody out, or can't be repaired. */
 public final class Harm {
 
     private static final long MEGABYTE = 1 << 20;
 
-    /** For the operator, replicas, successors and the first clients. */
+    /** These connections are for the operator, replicas, replacement pods and the first clients. */
     private static final int SPARE_CONNECTIONS = 32;
 
     private static final Pattern OF_NORMAL = Pattern.compile("normal\\s(\\S+)");

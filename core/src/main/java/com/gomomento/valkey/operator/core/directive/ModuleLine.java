@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /**
  * One {@code loadmodule} line among a server's directives.
  *
- * <p>The modules of a ValkeyImage travel with the user's directives, so whatever notes, compares or restores those does the same for
+ * <p>The modules of a ValkeyImage are stored among the user's directives, so all code that notes, compares or restores directives does the same for
  * modules. Each has a key of its own that no directive can have, and these keys sort in the order of the list.
  *
- * @param name in lower case; empty for the {@code loadmodule} of a ValkeyConfig, which does not tell it
+ * @param name in lower case; empty for the {@code loadmodule} of a ValkeyConfig, which has no name
  * @param value the path and the arguments, as they stand in the file
  */
 public record ModuleLine(Optional<String> name, String value) {
@@ -55,7 +55,7 @@ public record ModuleLine(Optional<String> name, String value) {
         return lines;
     }
 
-    /** Returns the names that these lines tell. */
+    /** Returns the module names of those lines that have one. */
     public static List<String> names(List<ModuleLine> lines) {
         return lines.stream().flatMap(line -> line.name().stream()).toList();
     }

@@ -19,7 +19,7 @@ public final class Syntax {
     public static final Set<String> OBSOLETE =
             Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
 
-    /** A name this many typos away from a known one is taken for a slip. */
+    /** A known name is suggested if it is at most this many typos away. */
     private static final int TYPOS = 3;
 
     private static final Form FILE = new Form("[^/\\\\]+", "a name without a folder");

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Target tracking for one cluster. It remembers only the load of the last minutes, so a new autoscaler waits longer than an old one, and
- * never acts sooner. What its steps have brought is in {@link Findings}, which the caller stores. Not shared between threads.
+ * Chooses the number of shards of one cluster by target tracking. It remembers only the load of the last minutes, so a new autoscaler waits longer
+ * than an old one, and never acts sooner. The effect of its earlier changes is in {@link Findings}, which the caller stores. Not shared between
+ * threads.
  */
 public final class Autoscaler {
 
@@ -39,7 +40,7 @@ public final class Autoscaler {
     public Autoscaler() {}
 
     /**
-     * What one round yields.
+     * The result of one round.
      *
      * @param decision about the size
      * @param findings to be stored with the size, also if that stays

@@ -5,14 +5,14 @@ import java.util.Optional;
 
 /**
  * Judges shards that were added for the memory of a full cache. They always help at first, because they divide its keys. But a cache that
- * fills whatever it gets would pass its target again after each step. Servers that may refuse writes are never held.
+ * fills whatever it gets would pass its target again after each step. A scale-out is never held back if the servers may refuse writes.
  */
 final class CacheEffect {
 
     /** Evictions keep a cache just below {@code maxmemory}. */
     private static final double FULL = 95;
 
-    /** Six hours. Memory that needs longer to fill up counts as data that grows. */
+    /** This many rounds are six hours. Memory that needs longer to fill up counts as data that grows. */
     private static final int HORIZON = 720;
 
     private CacheEffect() {}

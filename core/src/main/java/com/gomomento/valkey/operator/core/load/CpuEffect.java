@@ -12,7 +12,7 @@ final class CpuEffect {
     /** The effect of fewer added shards is lost in the noise. Such steps are judged together with the next ones. */
     private static final double MEASURABLE = 1.2;
 
-    /** Steps with less than this share of their ideal gain have brought nothing. */
+    /** Steps with less than this share of their ideal gain count as useless. */
     private static final double NOTHING = 0.2;
 
     /** Steps with this share of their ideal gain are no longer in doubt. */
@@ -39,7 +39,7 @@ final class CpuEffect {
         return gain < NOTHING && ideal >= MEASURABLE ? findings.withAfter(Optional.of(now)) : findings;
     }
 
-    /** Forgets a useless step if each of these rounds shows another load than the one that it was useless for. */
+    /** Forgets that a step was useless, if the load in each of these rounds differs from the load at that time. */
     static Findings release(Findings findings, List<Reading> latest) {
         boolean changed = latest.size() >= LoadHistory.FEW
                 && findings.after()

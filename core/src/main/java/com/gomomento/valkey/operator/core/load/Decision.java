@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.core.load;
 
-/** What the {@link Autoscaler} makes of one round of samples. */
+/** What the {@link Autoscaler} decides after one round of samples. */
 public sealed interface Decision {
 
     /** The size fits the load. */

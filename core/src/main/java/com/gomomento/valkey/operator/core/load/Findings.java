@@ -6,7 +6,7 @@ import java.util.Optional;
 /** What the {@link Autoscaler} knows about the effect of its own steps. It is stored with the size, so a new operator goes on from it. */
 public final class Findings {
 
-    /** No step is in doubt. */
+    /** No earlier scale-out is waiting to be judged. */
     public static final Findings NONE = new Findings(Optional.empty(), Optional.empty(), Optional.empty());
 
     private final Optional<Reading> before;
@@ -39,7 +39,7 @@ public final class Findings {
         return before;
     }
 
-    /** Returns the load that showed that those shards brought nothing. While it is present, CPU adds no more. */
+    /** Returns the load that showed that those shards were useless. While it is present, CPU adds no more. */
     public Optional<Reading> after() {
         return after;
     }

@@ -8,10 +8,10 @@ import java.util.function.ToDoubleFunction;
 /** The latest rounds of one cluster, all at the same size and without a gap. */
 final class LoadHistory {
 
-    /** Ten minutes. */
+    /** This many rounds are ten minutes. */
     private static final int ROUNDS = 20;
 
-    /** So many rounds together say how a step has worked. A single one may be chance. */
+    /** The effect of a scale-out is judged over this many rounds, because a single round may be chance. */
     static final int FEW = 3;
 
     private final List<List<ShardLoad>> rounds = new ArrayList<>();

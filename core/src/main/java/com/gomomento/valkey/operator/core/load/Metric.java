@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * CPU or memory of all shards, held against its target.
+ * The CPU or memory of all shards, compared with its target.
  *
  * @param name as users read it
  * @param target percent, 1 to 100
@@ -32,10 +32,10 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
     /** A shard with this many times the usual load has it for its own keys, and not for the size of the cluster. */
     private static final double UNEVEN = 1.5;
 
-    /** Five minutes. Fewer rounds show no trend. */
+    /** This many rounds are five minutes. Fewer rounds show no trend. */
     private static final int ROUNDS_OF_A_TREND = 10;
 
-    /** Four minutes, for the stabilization window and a resharding. */
+    /** This many rounds are four minutes, which cover the stabilization window and a resharding. */
     private static final int ROUNDS_AHEAD = 8;
 
     static Metric of(String name, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent) {
@@ -45,8 +45,8 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
     }
 
     /**
-     * Looks ahead. Load that has been above the target for minutes has only the tolerance left. If its rise and its scatter are about to
-     * use that up, shards are needed now, because they take minutes to come.
+     * Returns the metric with a forecast. Load that has been above the target for minutes has only the tolerance left. If its rise and its scatter
+     * are about to use that up, shards are needed now, because they take minutes to come.
      */
     static Metric of(
             String name, int target, List<ShardLoad> loads, ToDoubleFunction<ShardLoad> percent, LoadHistory history) {
@@ -94,7 +94,7 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
                         + " spread its keys or raise resources");
     }
 
-    /** Counts hot shards as usual ones. */
+    /** Returns the average, in which a hot shard counts as the median. */
     private double average() {
         double usual = median();
         return percents.values().stream()

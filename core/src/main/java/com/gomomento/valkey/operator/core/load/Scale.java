@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param shards 1 or more
  * @param lastScaleTime when the last change began; empty before the first
- * @param findings what the last steps have brought
+ * @param findings the effect of the last changes
  */
 public record Scale(int shards, Optional<Instant> lastScaleTime, Findings findings) {
 

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.observe.Work;
 /**
  * How busy one shard is.
  *
- * @param shard which one
+ * @param shard the shard's index
  * @param cpuPercent of its busiest node, because clients may read from replicas; 0 or more
  * @param memoryPercent of its primary; 0 or more
  * @param work of all its nodes together, per second

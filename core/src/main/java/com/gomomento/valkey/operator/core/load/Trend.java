@@ -3,7 +3,7 @@ package com.gomomento.valkey.operator.core.load;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** The course of one figure over some rounds. Everything is made from medians, so a short spike moves nothing. */
+/** The course of one figure over some rounds. All results are computed from medians, so a short spike has no effect. */
 final class Trend {
 
     /** For normal noise, the median distance of two samples is this many standard deviations. */

@@ -1,2 +1,2 @@
-/** Chooses the number of shards by their load. Pure arithmetic: samples and the time come in, a decision comes out. */
+/** Chooses the number of shards by their load. The package only computes a decision from samples and the time. */
 package com.gomomento.valkey.operator.core.load;

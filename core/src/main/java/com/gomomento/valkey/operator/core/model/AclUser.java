@@ -16,7 +16,7 @@ public record AclUser(String username, List<String> passwordHashes, List<String>
     public enum Login {
         /** One of the user's passwords, or a certificate with its name. */
         CREDENTIALS,
-        /** Nothing. */
+        /** Every client can log in as this user. */
         NO_PASSWORD,
         /** The user is shut out on purpose. */
         DISABLED

@@ -7,8 +7,8 @@ import java.util.Optional;
  *
  * @param image full image reference
  * @param cpu Kubernetes quantity, as request and limit
- * @param memory likewise
- * @param login empty if it asks as the user {@code default} without a password
+ * @param memory Kubernetes quantity, as request and limit
+ * @param login empty if it logs in as {@link InternalUsers#EXPORTER}
  */
 public record Exporter(String image, String cpu, String memory, Optional<Login> login) {
     /** A user, and the name and key of the Secret with its password. The Secret is in the cluster's namespace. */

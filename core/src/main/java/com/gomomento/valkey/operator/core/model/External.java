@@ -8,7 +8,7 @@ import java.util.Locale;
  * @param domain every name below it leads to the Service
  * @param firstPort leads to all members. Each of the following ports leads to one.
  * @param announce false while the servers are to keep telling clients their addresses inside Kubernetes
- * @param service shapes the Service
+ * @param service the type and options of the Service
  */
 public record External(String domain, int firstPort, boolean announce, ServiceOptions service) {
     /** The first port unless the user sets one. It is in Kubernetes' default range for node ports. */

@@ -18,7 +18,7 @@ public final class InternalUsers {
     public static final String REPLICATION = "_replication";
 
     /**
-     * Only in a standalone cluster: the user that asks a server at a doubtful address for its id. It may only run {@code INFO}.
+     * In a standalone cluster, this user asks for the id of a server whose address may belong to another pod by now. It may only run {@code INFO}.
      */
     public static final String IDENTITY = OPERATOR + "-identity";
 

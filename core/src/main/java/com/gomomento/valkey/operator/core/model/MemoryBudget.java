@@ -17,7 +17,7 @@ public final class MemoryBudget {
     /** How much data of small values a whole CPU copies in a second. */
     private static final long COPIED_A_SECOND = 190 * MEBIBYTE;
 
-    /** What a change leaves behind while a copy is under way: old pages of the value, and of the tables that lead to it. */
+    /** The bytes that one write duplicates during a full sync. They are the old pages of the value, and of the tables that lead to it. */
     private static final long LEFT_BY_A_CHANGE = 10_240;
 
     private MemoryBudget() {}

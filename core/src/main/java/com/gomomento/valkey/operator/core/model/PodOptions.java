@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the rules of a company may ask of every pod. Only a change of the affinity replaces pods that run.
+ * The pod fields that a company's policies may demand. Only a change of the affinity replaces pods that run.
  *
  * @param labels {@code spec.podLabels}
  * @param priorityClassName {@code spec.priorityClassName}
@@ -21,7 +21,7 @@ public record PodOptions(
         List<AffinityTerm> affinity,
         Optional<Integer> livenessFailures) {
 
-    /** Asks for nothing. */
+    /** No option is set. */
     public static final PodOptions NONE = new PodOptions(new TreeMap<>(), Optional.empty(), List.of());
 
     /** Copies the collections. */

@@ -6,7 +6,7 @@ import java.util.Optional;
  * From where, and with which kind of client, a cluster can be reached.
  *
  * @param mode {@code spec.mode}
- * @param service {@code spec.service}, which shapes the two Services of a standalone cluster
+ * @param service {@code spec.service}, which configures the two Services of a standalone cluster
  * @param external {@code spec.external}
  */
 public record Reach(ClusterMode mode, ServiceOptions service, Optional<External> external) {

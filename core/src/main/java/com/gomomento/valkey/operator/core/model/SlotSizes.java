@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** How much data each slot holds, as far as known, to 64 bytes. Immutable. Takes 64 KiB, because many clusters may keep one. */
+/** How much data each slot holds, as far as it is known, in units of 64 bytes. Immutable. Takes 64 KiB, because many clusters may keep one. */
 public final class SlotSizes {
 
     /** Nothing is known of any slot, and no server can tell. */

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.model;
 
 /**
- * The time for which one server is the primary of a standalone cluster. Each promotion begins a term with a higher number.
+ * The period in which one server is the primary of a standalone cluster. Each promotion begins a term with a higher number.
  *
  * @param number 1 or more
  * @param primary the server's {@code run_id}

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * What a later ValkeyCluster of the same name has to know of this one. Backup tools restore objects without their status and with new
- * UIDs, so it is an annotation. It stands on the ValkeyCluster, which such a tool restores, and on the ConfigMap, which outlives a
+ * UIDs, so it is an annotation. It is on the ValkeyCluster, which such a tool restores, and on the ConfigMap, which outlives a
  * ValkeyCluster that is deleted without its objects.
  *
  * @param served true once clients can have written to the cluster

@@ -11,23 +11,23 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What the rules of a company may ask of all objects of a cluster.
+ * The labels, annotations and ServiceAccount that a company's policies may demand for all objects of a cluster.
  *
  * @param common {@code spec.commonLabels} and {@code spec.commonAnnotations}, as the user wrote them
  * @param serviceAccount {@code spec.serviceAccountName}
  */
 public record Conventions(Metadata common, Optional<String> serviceAccount) {
 
-    /** Asks for nothing. */
+    /** No field is set. */
     public static final Conventions NONE = new Conventions(Metadata.NONE, Optional.empty());
 
     /** Annotation of a pod: its {@code serviceAccountName}. Missing if it has the namespace's default. */
     public static final String SERVICE_ACCOUNT = Markers.PREFIX + "service-account";
 
-    /** So many labels are allowed, and as many annotations. */
+    /** This many labels are allowed, and as many annotations. */
     public static final int MOST = 32;
 
-    /** Of an annotation, in characters. All of them together take half of what Kubernetes allows an object. */
+    /** The limit for an annotation's value, in characters. All annotations together take half of what Kubernetes allows an object. */
     private static final int LONGEST_VALUE = 4096;
 
     private static final String DNS_LABEL = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?";

@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /**
  * An object that the operator has made for a cluster of this name, and that has no owner at all. It has the name and the labels that the
- * operator gives it. A backup tool has restored it, or its ValkeyCluster was deleted without it. Claims are no leftovers, because they
- * outlive their cluster anyway.
+ * operator gives it. A backup tool has restored it, or its ValkeyCluster was deleted without it. PersistentVolumeClaims are no leftovers, because
+ * they outlive their cluster anyway.
  */
 public record Leftover(ObjectRef object, Instant createdAt, Content content) {
 
-    /** What matters of a leftover. */
+    /** The part of a leftover's content that decisions depend on. */
     public sealed interface Content {}
 
     /** Nothing depends on its content. */
@@ -44,7 +44,7 @@ public record Leftover(ObjectRef object, Instant createdAt, Content content) {
 
     /** What shows that a pod is a copy. */
     public enum Source {
-        /** Nothing does. */
+        /** Nothing shows that the pod is a copy. */
         UNKNOWN,
         /** It has the label of a restore. Velero can also put that on a pod that it finds running. */
         RESTORE,

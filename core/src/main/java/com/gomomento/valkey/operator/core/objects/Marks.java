@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What is kept of an object's labels and annotations. The object lists the names that come from {@link Conventions#common}, so that the
- * operator can remove those again and no others.
+ * The labels and annotations of an object that the operator manages. The object lists the names that come from {@link Conventions#common}, so that
+ * the operator can remove those again and no others.
  *
  * @param labels the listed labels; a value is empty if somebody has removed the label
  * @param annotations the same for annotations, {@link PodAnnotations#abridged}

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /** Labels and annotations that objects are to have. */
 public record Metadata(SortedMap<String, String> labels, SortedMap<String, String> annotations) {
 
-    /** Asks for nothing. */
+    /** No label and no annotation. */
     public static final Metadata NONE = of(Map.of(), Map.of());
 
     private static final String EXCLUDE_FROM_BACKUP = "velero.io/exclude-from-backup";
@@ -23,7 +23,7 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
     /** A restored EndpointSlice would lead clients to the addresses of other pods. */
     private static final Metadata OF_SLICE = of(Map.of(EXCLUDE_FROM_BACKUP, "true"), Map.of());
 
-    /** Argo CD takes a claim without an owner for its own if the application has the cluster's name, and would prune it. */
+    /** Argo CD treats a PersistentVolumeClaim without an owner as its own if the application has the cluster's name, and would prune it. */
     private static final Metadata OF_CLAIM = of(
             Map.of(),
             Map.of(
@@ -41,7 +41,7 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
         return new Metadata(new TreeMap<>(labels), new TreeMap<>(annotations));
     }
 
-    /** Returns what tells other tools to leave objects of this kind alone. Any value that somebody else sets comes first. */
+    /** Returns the labels and annotations that tell other tools to leave objects of this kind alone. A value that somebody else sets has priority. */
     public static Metadata defaults(ObjectRef.Kind kind) {
         return switch (kind) {
             case POD -> OF_POD;
@@ -52,7 +52,7 @@ public record Metadata(SortedMap<String, String> labels, SortedMap<String, Strin
         };
     }
 
-    /** True if it asks for nothing. */
+    /** True if it has no label and no annotation. */
     public boolean isEmpty() {
         return labels.isEmpty() && annotations.isEmpty();
     }

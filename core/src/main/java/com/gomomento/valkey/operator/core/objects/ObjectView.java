@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param config its own ConfigMap with {@code valkey.conf}
  * @param marked its own objects. Those with {@link Marks#NONE} may be left out while it has no common labels or annotations.
  * @param blank true while the cluster has neither that ConfigMap nor a {@link ClusterNote} of its own. Then {@code leftovers} must be
- *     complete and past all caches, and the rest of the cluster's view must be no older.
+ *     complete and read from the API server, not from a cache, and the rest of the cluster's view must be no older.
  */
 public record ObjectView(
         Instant createdAt,

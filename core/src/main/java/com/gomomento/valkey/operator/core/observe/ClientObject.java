@@ -26,7 +26,7 @@ public sealed interface ClientObject {
     /**
      * A Service without a selector.
      *
-     * @param name which one
+     * @param name which of the cluster's Services it is
      * @param options what the user decides
      * @param ports by their names
      * @param announced the domain below which the servers are to name themselves to clients; empty for their names inside Kubernetes
@@ -73,7 +73,7 @@ public sealed interface ClientObject {
                     ServiceName.PRIMARY, Service.CLIENT_PORT, new TreeMap<>(Map.of(pod, ip)), Optional.of(term));
         }
 
-        /** Returns a copy that leads nowhere. */
+        /** Returns a copy without pods. */
         public EndpointSlice emptied() {
             return new EndpointSlice(service, port, new TreeMap<>(), term);
         }

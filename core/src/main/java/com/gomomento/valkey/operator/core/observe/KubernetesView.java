@@ -25,7 +25,7 @@ import java.util.SortedMap;
  * @param minAvailable {@code spec.minAvailable} of the PodDisruptionBudget
  * @param rotation the change of the internal passwords that is under way
  * @param certificates the Secret with TLS files that pods mount
- * @param surroundings what it does not own and depends on
+ * @param surroundings objects that the cluster depends on but does not own
  * @param details further objects
  */
 public record KubernetesView(

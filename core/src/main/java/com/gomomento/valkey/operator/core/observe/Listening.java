@@ -13,11 +13,11 @@ public record Listening(Port clients, Port bus) {
 
     /** The answer of a port to somebody who wants to connect. */
     public enum Port {
-        /** It accepts connections. The kernel does that even if the process hangs. */
+        /** The port accepts connections. The kernel does that even if the process hangs. */
         OPEN,
-        /** It refuses, because no process listens. A firewall can answer like that, too. */
+        /** The port refuses connections, because no process listens. A firewall can answer like that, too. */
         REFUSED,
-        /** It says nothing. The Kubernetes node or its network may be gone, or the pod's network has been taken down. */
+        /** The port does not answer. The Kubernetes node or its network may be gone, or the pod's network has been taken down. */
         SILENT
     }
 

@@ -4,10 +4,10 @@ import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What else a server is busy with. Begin with {@link #NONE}, and add what is known. Immutable. */
+/** The state of a server's persistence and modules. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class LoadDetails {
 
-    /** Nothing further. */
+    /** Nothing of this is known. */
     public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false);
 
     private final Optional<AppendOnlyFile> appendOnlyFile;

@@ -41,7 +41,7 @@ public record Machine(Map<String, String> labels, List<Taint> taints) {
     }
 
     /**
-     * Returns the taint by which somebody says that a pod with these tolerations should leave. A taint that announces the end of the
+     * Returns the taint that asks a pod with these tolerations to leave. A taint that announces the end of the
      * Kubernetes node says so to every pod, because no toleration outlasts that end. Any other taint says so only if it evicts the pod.
      * Taints for the Kubernetes node's own conditions don't count, because a fault of the control plane sets them on all Kubernetes
      * nodes at once.
@@ -74,7 +74,7 @@ public record Machine(Map<String, String> labels, List<Taint> taints) {
         return labels.containsKey("karpenter.sh/nodepool");
     }
 
-    /** True if Kubernetes does not hear the kubelet, or hears that it is not ready. */
+    /** True if the kubelet is unreachable, or reports that the Kubernetes node is not ready. */
     public boolean isUnready() {
         return taints.stream()
                 .map(Taint::key)

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param uid {@code metadata.uid}
  * @param terminating true if {@code metadata.deletionTimestamp} is set
  * @param shard the shard that the member was created for ({@code spec.shard})
- * @param ordinal seat of the member in its shard, from 0 ({@code spec.ordinal}); the first primary has seat 0, a later
+ * @param ordinal position of the member in its shard, from 0 ({@code spec.ordinal}); the first primary has 0, a later
  *     primary may have any
- * @param replaces the member whose seat this one takes ({@code spec.replaces})
+ * @param replaces the member whose position this member takes ({@code spec.replaces})
  * @param status the status that the operator wrote last
  */
 public record NodeRecord(

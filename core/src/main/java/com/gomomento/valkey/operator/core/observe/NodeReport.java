@@ -81,7 +81,7 @@ public sealed interface NodeReport {
             Load load)
             implements NodeReport {
 
-        /** Creates the report of a server that does not tell its load. */
+        /** Creates the report of a server that does not report its load. */
         public Reachable(
                 NodeId id,
                 String version,

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Further facts about a pod. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class PodDetails {
 
-    /** Nothing further. */
+    /** None of these facts is known. */
     public static final PodDetails NONE = new PodDetails(Optional.empty(), false, Optional.empty());
 
     private final Optional<Limits> limits;
@@ -20,7 +20,10 @@ public final class PodDetails {
         this.volume = volume;
     }
 
-    /** Returns the limits of the server's container, whoever set them. An amount of 0 means no limit. Unlike {@link PodView#sizing}, they are known on every Kubernetes, and also if only one of them is set. */
+    /**
+     * Returns the limits of the server's container, whoever set them. An amount of 0 means no limit. Unlike {@link PodView#sizing}, they are
+     * known on every Kubernetes, and also if only one of them is set.
+     */
     public Optional<Limits> limits() {
         return limits;
     }

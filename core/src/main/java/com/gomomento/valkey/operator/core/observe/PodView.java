@@ -378,7 +378,7 @@ public record PodView(
     /**
      * Why a pod does not have its new size yet.
      *
-     * @param refused true if the Kubernetes node has no room for it, now or ever. Otherwise the kubelet is at it.
+     * @param refused true if the Kubernetes node has no room for it, now or ever. Otherwise the kubelet is applying it.
      * @param message the explanation of the kubelet; may be empty
      */
     public record Delay(boolean refused, String message) {}

@@ -41,7 +41,7 @@ public sealed interface StandaloneReport {
             SortedMap<String, String> directives,
             NodeReport.Load load)
             implements StandaloneReport {
-        /** After this long without a word, a server has lost touch with another. */
+        /** After this long without any data, the link between two servers counts as down. */
         public static final Duration OUT_OF_TOUCH = Duration.ofSeconds(5);
 
         /** Copies the collections. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What others do in Kubernetes that matters to a cluster.
+ * The Kubernetes nodes, PodDisruptionBudgets and finalizers that affect a cluster but are not its own.
  *
  * @param machines all Nodes by name; none if the operator may not read them
  * @param otherBudgets names of other people's PodDisruptionBudgets that select pods of the cluster

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Further objects that a cluster owns. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class ViewDetails {
 
-    /** Nothing further. */
+    /** The adapter supports none of these objects. */
     public static final ViewDetails NONE =
             new ViewDetails(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 

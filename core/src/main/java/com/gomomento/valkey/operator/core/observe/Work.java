@@ -53,7 +53,7 @@ public final class Work {
         return evicts;
     }
 
-    /** Returns the work of both. It evicts only if both do. */
+    /** Returns the sum of both. The result {@link #evicts} only if both do. */
     public Work plus(Work other) {
         return new Work(commands + other.commands, publishes + other.publishes, evicts && other.evicts);
     }

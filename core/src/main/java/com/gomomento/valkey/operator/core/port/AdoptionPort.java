@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What it takes in Kubernetes to adopt a running cluster of v0.6. Every write can be repeated. */
+/** What the core needs from Kubernetes to adopt a running cluster of v0.6. Every write can be repeated. */
 public interface AdoptionPort {
 
     /** Returns the cluster if v0.6 made it and {@link #finish} has not succeeded yet. For all others it asks the API server nothing. */
@@ -40,7 +40,7 @@ public interface AdoptionPort {
         return Optional.empty();
     }
 
-    /** What it takes to give a cluster back to v0.6. */
+    /** What the core needs to give a cluster back to v0.6. */
     interface Undo {
         /** Sets or removes the annotation {@code Markers.GOING_BACK}, if the cluster is still adopted. */
         ActionResult mark(ClusterDeclaration cluster, Optional<Instant> since);

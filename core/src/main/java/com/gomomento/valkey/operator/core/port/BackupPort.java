@@ -15,6 +15,6 @@ public interface BackupPort {
     /** Returns the ValkeyBackups that name a cluster which does not exist. */
     List<Backup> orphans(ClusterKey cluster);
 
-    /** Writes the status of one of those. */
+    /** Writes the status of one of the {@link #orphans}. */
     ActionResult write(ClusterKey cluster, BackupAction.WriteStatus write);
 }

@@ -19,8 +19,8 @@ import java.util.function.Function;
 public interface FailoverPort {
     /**
      * Holds an idle connection to each of these servers of a cluster, and to no other server of it. When the other side ends one,
-     * the server may have ended. Then {@code hungUp} is told at once, and its answer is called until it is done. That may happen
-     * on another thread, beside a step. Afterwards a new connection is opened.
+     * the server may have ended. Then {@code hungUp} is called at once, and the {@link HangUp} that it returns is stepped until it is done. That may
+     * happen on another thread, beside a step. Afterwards a new connection is opened.
      *
      * @param cluster whose connections these are
      * @param servers none once the cluster is gone

@@ -64,8 +64,8 @@ public interface KubernetesPort {
     }
 
     /**
-     * Reads the cluster, everything that it refers to and its own Secrets past all caches, so that {@link #observe} shows them as they
-     * are. This is asked before users or certificates are changed: old news could let a revoked password in again.
+     * Reads the cluster, everything that it refers to and its own Secrets from the API server, so that {@link #observe} shows them as they are. This
+     * is called before users or certificates are changed, because a stale cache could let a revoked password in again.
      *
      * @return false if something could not be read
      */

@@ -11,7 +11,7 @@ public interface StandalonePort {
     /** Asks all targets in parallel, and returns one report for each. */
     SortedMap<NodeName, StandaloneReport> observe(List<ValkeyPort.Target> targets);
 
-    /** Returns one connection to a server. If there can be none, its calls say why. */
+    /** Returns one connection to a server. If the connection fails, the session's calls return the reason. */
     Session open(ValkeyPort.Target server);
 
     /**

@@ -14,7 +14,7 @@ public interface TlsPort {
     /** Reads certificates and their key. It asks no server, and is quick for files that it has seen before. */
     Examination examine(TlsFiles files);
 
-    /** Makes a new handshake with each server, and returns what those showed that answered. */
+    /** Makes a new handshake with each server, and returns the certificate of each server that answered. */
     SortedMap<NodeName, ServedCertificate> handshake(List<Target> servers);
 
     /**
@@ -26,11 +26,11 @@ public interface TlsPort {
 
     /** What a server does when it is told to read files. */
     enum Reload {
-        /** It uses them. */
+        /** The server uses the files. */
         TAKEN,
-        /** Its pod does not have them yet. */
+        /** The server's pod does not have the files yet. */
         MISSING,
-        /** It has them, and keeps its old certificate. */
+        /** The server refuses the files, and keeps its old certificate. */
         REFUSED
     }
 }

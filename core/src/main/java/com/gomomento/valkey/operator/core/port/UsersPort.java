@@ -16,7 +16,7 @@ public interface UsersPort {
     SortedMap<NodeName, ServerUsers> list(List<Target> servers);
 
     /**
-     * Lets a server judge the rules of permissions, on users that nobody can log in as and that are deleted at once.
+     * Asks a server whether it accepts these ACL rules. They are tried on users that nobody can log in as and that are deleted at once.
      *
      * @return a ruling for each permission; fewer if the server did not answer or did not let the operator try
      */

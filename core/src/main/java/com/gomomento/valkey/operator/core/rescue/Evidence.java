@@ -12,9 +12,9 @@ import java.util.SortedMap;
 /**
  * What was seen after the first sign of a primary's end.
  *
- * @param sign what says that its process is gone
+ * @param sign the first sign that the primary's process is gone
  * @param askedAt when the other members were asked
- * @param siblings what its siblings said
+ * @param siblings the reports of the primary's {@link Suspect#siblings}
  * @param callers which nodes hold a bus connection to each of {@link Judge#witnesses}
  * @param ports the answers of the ports of {@link Judge#absent} members
  */
@@ -31,7 +31,7 @@ public record Evidence(
         ports = Check.sortedCopy(ports);
     }
 
-    /** A sign of the process itself. */
+    /** A direct sign that the primary's process has ended. */
     public sealed interface Sign {
         /** Returns when the process seems to have ended. */
         Instant at();

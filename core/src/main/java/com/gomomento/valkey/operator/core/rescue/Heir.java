@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Chooses who takes over from a primary. */
+/** Chooses the replica that takes over from a primary. */
 public final class Heir {
 
-    /** By received data, most last. Of equal replicas, the first by name counts as the greatest, whoever chooses. */
+    /** Orders replicas by their offset. Of equal replicas, the first by name is the greatest, so that all operators choose the same. */
     static final Comparator<Map.Entry<NodeName, Reachable>> BY_DATA = Comparator.comparing(
                     (Map.Entry<NodeName, Reachable> replica) ->
                             replica.getValue().offset())
@@ -27,10 +27,10 @@ public final class Heir {
     private Heir() {}
 
     /**
-     * Chooses who takes over from a primary that is about to end and still serves.
+     * Chooses the replica that takes over from a primary that is about to end and still serves.
      *
      * @param others what the other members said
-     * @return a graceful failover; empty if the primary has no slots, or nobody is in sync
+     * @return a graceful failover; empty if the primary has no slots, or no replica is in sync
      */
     public static Optional<Failover> of(Reachable primary, SortedMap<NodeName, NodeReport> others) {
         if (primary.self().slots().isEmpty()) {
@@ -45,7 +45,10 @@ public final class Heir {
                 .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.GRACEFUL));
     }
 
-    /** A graceful failover loses nothing with any replica in sync. So one comes first that can write, and that the primary's clients reach. */
+    /**
+     * A graceful failover loses nothing with any replica in sync. So a replica is preferred that can write to its disk, and that the primary's
+     * clients reach.
+     */
     private static boolean isFit(Reachable replica, Reachable primary) {
         return (announcesPort(replica) || !announcesPort(primary))
                 && replica.load()
@@ -78,8 +81,8 @@ public final class Heir {
     }
 
     /**
-     * A new replica may not have heard of the other primaries yet. It would take the vote of its own for a majority, and serve on the smaller
-     * side of a cut in the network.
+     * A new replica may not have heard of the other primaries yet. It would take its own primary's vote for a majority, and serve on the minority
+     * side of a network partition.
      */
     private static boolean knowsAllVoters(Reachable replica, Reachable primary) {
         return replica.view().voters().size() >= primary.view().voters().size();

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>The primary closed an idle connection, and both its ports refuse. Or its kubelet saw it end.
  *   <li>Each replica has lost its link, so it has also read everything that the primary sent.
- *   <li>No witness has a bus connection from it. Without the kubelet's word, most primaries must say so themselves. A witness that is
+ *   <li>No witness has a bus connection from the primary. Without the kubelet's report, most primaries must say so themselves. A witness that is
  *       silent has not agreed.
  *   <li>The replica reaches enough primaries to be elected.
  * </ol>
  *
- * <p>Nobody is promoted here without a vote. The planner does that, on the kubelet's word.
+ * <p>This class promotes no replica without an election. Only the planner does that, after the kubelet has reported the end.
  */
 public final class Judge {
     /** Older answers don't count. The operator may have been stopped in between. */
@@ -46,13 +46,15 @@ public final class Judge {
     /** A replica whose link was down for this much longer than its primary is left to Valkey's own election. */
     private static final long ROUNDING_SECONDS = 1;
 
-    /** Two elections at once take votes from each other. So one waits this long for that of a primary with a smaller id. */
+    /**
+     * Two elections at once take votes from each other. So an election waits this long for the election that replaces a primary with a smaller id.
+     */
     private static final Duration TURN = Duration.ofMillis(100);
 
-    /** So many other primaries are asked at most. Each lists two connections for every node of the cluster. */
+    /** At most this many other primaries are asked. Each lists two connections for every node of the cluster. */
     private static final int WITNESSES = 9;
 
-    /** Where most primaries are more than this, so many stand for them. */
+    /** In a large cluster, this many witnesses are enough in place of a majority. */
     private static final int ENOUGH_WITNESSES = 5;
 
     private Judge() {}
@@ -183,7 +185,7 @@ public final class Judge {
         return new Verdict.Promote(new Failover(name, heir.id(), primary.id(), Failover.Mode.TAKEOVER), true);
     }
 
-    /** A replica that refuses the operator still lives if the heir or a witness has a connection to it. */
+    /** A replica that refuses the operator still lives if the chosen replica or a witness has a connection to it. */
     private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary, Evidence evidence) {
         return heir.view().all().stream()
                 .filter(line -> line.primary().equals(Optional.of(primary.id())))

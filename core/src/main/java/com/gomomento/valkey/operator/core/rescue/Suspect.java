@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A primary whose process may have ended, and the members that were around it at the last observation.
+ * A primary whose process may have ended, and the other members as they were last observed.
  *
  * @param name its member
  * @param id its node id

@@ -2,7 +2,7 @@ package com.gomomento.valkey.operator.core.rescue;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 
-/** What the evidence of a primary's end comes to. */
+/** The decision about a primary that may have ended. */
 public sealed interface Verdict {
 
     /**
@@ -12,9 +12,9 @@ public sealed interface Verdict {
      */
     record Promote(ValkeyAction.Failover failover, boolean voted) implements Verdict {}
 
-    /** Something is missing that may show within milliseconds. {@code awaited} says what, as a clause. */
+    /** Some evidence is missing, and may arrive within milliseconds. {@code awaited} says what, as a clause. */
     record LookAgain(String awaited) implements Verdict {}
 
-    /** Nothing is to be done now: {@code why} is a clause. The loop and Valkey's own election go on as ever. */
+    /** Nothing is to be done now, and the clause {@code why} gives the reason. The loop and Valkey's own election go on as usual. */
     record Leave(String why) implements Verdict {}
 }

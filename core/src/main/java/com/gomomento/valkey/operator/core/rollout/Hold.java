@@ -33,7 +33,7 @@ public final class Hold {
                 .orElse(today);
     }
 
-    /** Returns what the cluster keeps in place of {@code wanted}; empty if it takes that at once. */
+    /** Returns the configuration that the cluster keeps for now; empty if it takes {@code wanted} at once. */
     static Optional<SharedConfig> kept(
             ClusterDeclaration cluster, Optional<ClusterStatus> published, SharedConfig wanted) {
         return applied(cluster, published)
@@ -43,7 +43,7 @@ public final class Hold {
                 .filter(runs -> mayReplacePods(runs, wanted));
     }
 
-    /** Returns what the cluster has taken; empty if it is still being created, or if its team has chosen another ValkeyConfig since. */
+    /** Returns the configuration that the cluster runs; empty if it is still being created, or if its team has chosen another ValkeyConfig since. */
     static Optional<AppliedConfig> applied(ClusterDeclaration cluster, Optional<ClusterStatus> published) {
         return published
                 .filter(status -> cluster.formedAt().isPresent() && !status.creating())

@@ -28,7 +28,7 @@ record Participant(
         List<String> changes,
         int order) {
 
-    /** The same for every operator, so that all let the same clusters begin. */
+    /** This order is the same for every operator, so that all let the same clusters begin. */
     static final Comparator<Participant> IN_TURN =
             Comparator.comparingInt(Participant::order).thenComparing(Participant::key);
 
@@ -52,8 +52,8 @@ record Participant(
     }
 
     /**
-     * True if it will begin when its turn comes. An Invalid cluster has to have said that it waits, because one with an object that can't be
-     * read takes no steps, and would hold up all behind it.
+     * True if it will begin when its turn comes. An Invalid cluster has to have said that it waits, because a cluster with an object that can't be
+     * read takes no steps, and would hold up all clusters behind it.
      */
     boolean canBegin() {
         return !cluster.paused()
@@ -62,7 +62,7 @@ record Participant(
                         .isPresent();
     }
 
-    /** Returns the objects in whose rollouts it has a place. One that is about to take a further change has a place in that one, too. */
+    /** Returns the objects in whose rollouts the cluster counts. A cluster that is about to take a further change counts in that rollout, too. */
     Stream<String> places() {
         return applied().filter(applied -> !applied.changes().isEmpty()).stream()
                 .flatMap(applied -> Stream.concat(

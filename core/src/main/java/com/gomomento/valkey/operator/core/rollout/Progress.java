@@ -24,7 +24,7 @@ public final class Progress {
     private Progress() {}
 
     /**
-     * Returns the note, as long as no new turn has come.
+     * Returns {@code status.config} for a cluster that begins no new rollout in this step.
      *
      * @param catalog what the plan was made with, from {@link Hold#catalog}
      * @param published the status before the plan
@@ -51,7 +51,7 @@ public final class Progress {
         return Optional.of(new AppliedConfig(taken.config(), phase(taken.phase(), wasInvalid, plan), taken.changes()));
     }
 
-    /** Returns the note of a cluster whose turn has come. */
+    /** Returns {@code status.config} for a cluster whose turn has come. */
     public static AppliedConfig begin(AppliedConfig before, SharedConfig awaited) {
         return new AppliedConfig(awaited, Phase.STARTING, awaited.changesSince(before.config()));
     }

@@ -13,7 +13,7 @@ final class Queue {
     private int users;
     private int failed;
 
-    /** Those that update, and those that come before the next one. */
+    /** The number of clusters that are updating, or that come before the next waiting cluster. */
     private int ahead;
 
     private int firstOpenOrder = Integer.MAX_VALUE;
@@ -36,7 +36,7 @@ final class Queue {
         firstOpenOrder = Math.min(firstOpenOrder, cluster.order());
     }
 
-    /** Returns that the change has stopped, if it has. */
+    /** Returns the condition for waiting clusters if too many clusters have failed with the change. */
     Optional<Condition> stop(RolloutLimits limits) {
         return failed > limits.maxFailed().orElse(0)
                 ? pending(
@@ -45,7 +45,7 @@ final class Queue {
                 : Optional.empty();
     }
 
-    /** Returns what the next cluster waits for. The words name no other team's cluster, and do not change with each one that is done. */
+    /** Returns what the next cluster waits for. The message names no other team's cluster, and does not change whenever a cluster is done. */
     Optional<Condition> delay(Participant next, RolloutLimits limits) {
         if (firstOpenOrder < next.order()) {
             return pending(

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * Which waiting clusters may begin, and what each ValkeyConfig reports.
  *
  * <p>Nothing is stored but the statuses of the clusters, and there is no lock. All operators sort the clusters alike, and a cluster counts
- * all that come before it and are not done. An operator with old news sees fewer that are done, so it lets fewer begin (invariant S32).
+ * all that come before it and are not done. An operator with a stale cache sees fewer that are done, so it lets fewer begin (invariant S32).
  *
  * @param turns for each cluster that waits
  * @param reports by the name of the ValkeyConfig
@@ -71,7 +71,7 @@ public record Rollouts(SortedMap<ClusterKey, Turn> turns, SortedMap<String, Repo
                     case STARTING, UPDATING -> its.addAhead(cluster);
                     case FAILED -> its.addFailed();
                     case SKIPPED, DONE -> {
-                        // It keeps nobody waiting.
+                        // No other cluster waits for this one.
                     }
                 }
             });
@@ -89,7 +89,7 @@ public record Rollouts(SortedMap<ClusterKey, Turn> turns, SortedMap<String, Repo
         return turns;
     }
 
-    /** Puts a cluster at the end of its queues, and returns what it waits for. One that can't go on takes no place. */
+    /** Puts a cluster at the end of its queues, and returns what it waits for. A cluster that can't go on is not queued. */
     private static Optional<Condition> enqueue(Participant cluster, List<Queue> queues, RolloutLimits limits) {
         if (!cluster.canBegin()) {
             return Queue.pending(

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides which server of a standalone cluster is its primary. Several may have been promoted, by two operators or across a cut of the
- * network, and their offsets can't be compared.
+ * Decides which server of a standalone cluster is its primary. Several may have been promoted, by two operators or on both sides of a network
+ * partition, and their offsets can't be compared.
  *
  * <ol>
  *   <li>The higher term wins.
@@ -127,7 +127,7 @@ public final class Lineage {
                 .flatMap(record -> record.status().nodeId());
     }
 
-    /** Returns the term that a server has begun. If somebody has erased its note, others still know it. */
+    /** Returns the term that a server has begun. If somebody has erased its note, other servers or the EndpointSlice still know the term. */
     Optional<Term> termLedBy(StandaloneServer server) {
         return server.follows().isPresent() ? Optional.empty() : Optional.ofNullable(terms.get(server.id()));
     }

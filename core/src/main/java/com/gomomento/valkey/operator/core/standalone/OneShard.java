@@ -91,7 +91,7 @@ public final class OneShard {
                 .orElseGet(() -> member(server.id(), server.ip(), followed(server), true));
     }
 
-    /** While the primary is absent, every replica counts as one of its heirs, also one that has not heard of it. */
+    /** While the primary is absent, every replica counts as a candidate to replace it, also a replica that follows an earlier primary. */
     private Optional<NodeId> followed(StandaloneServer server) {
         return server.follows()
                 .flatMap(told -> absent.or(() -> Optional.of(told.term()).filter(_ -> server.obeys())))
@@ -101,8 +101,8 @@ public final class OneShard {
     private NodeReport report(StandaloneServer server, Beliefs view, long newestData) {
         StandaloneReport.Answer answer = server.answer();
         Optional<NodeReport.ReplicaLink> link = followed(server).map(primary -> link(server, primary));
-        // The heir is chosen by its offset. A replica with data of an earlier term may have the higher one, and lacks
-        // all later writes.
+        // The new primary is chosen by its offset. A replica with data of an earlier term may have the higher one,
+        // and lacks all later writes.
         boolean outdated = absent.isPresent() && lineage.termOfData(server) < newestData;
         return new NodeReport.Reachable(
                 server.id(),

@@ -111,7 +111,7 @@ final class KeyValueText {
         return slots.ranges().stream().flatMapToInt(range -> IntStream.rangeClosed(range.first(), range.last()));
     }
 
-    /** Writes such a text. */
+    /** Builds a text that {@link #parse} reads. */
     static final class Writer {
 
         private final StringJoiner lines = new StringJoiner("\n");

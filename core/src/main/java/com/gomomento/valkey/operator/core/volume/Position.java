@@ -5,7 +5,8 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 
 /**
- * Where a server stood in its shard. An append-only file has no replication offset, so this is what tells which volume is the newest.
+ * The role, epoch and slots that a server had in its shard. An append-only file has no replication offset, so this is what tells which volume is the
+ * newest.
  *
  * @param id the server's node id
  * @param role its role

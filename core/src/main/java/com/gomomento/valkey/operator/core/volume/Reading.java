@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the files on a volume say.
+ * The result of inspecting the files on a volume.
  *
  * @param state how much of its server's data the volume has
  * @param detail what is damaged, as a clause for people; otherwise empty
@@ -41,7 +41,7 @@ public record Reading(
         this(state, detail, nodes, writtenAt, tornBytes, freeBytes, stamp, "", false);
     }
 
-    /** How much of its server's data a volume has. A later one is better. */
+    /** How much of its server's data a volume has. The states are ordered from the worst to the best. */
     public enum State {
         /** A file is missing, or is wrong before its end. No server is started on it. */
         DAMAGED,
@@ -56,7 +56,7 @@ public record Reading(
     /**
      * What a server has noted about the cluster.
      *
-     * @param position its own place
+     * @param position the server's own role, epoch and slots
      * @param currentEpoch the highest epoch that it has heard of, also in an election
      * @param openSlots slots that it was moving key by key
      */

@@ -15,7 +15,7 @@ import java.util.Optional;
  * writes a new {@code nodes.conf}.
  *
  * @param volume the name of the volume
- * @param stamp {@link Reading#stamp}. If the files have another, the choice was made on old news, and the pod fails.
+ * @param stamp {@link Reading#stamp}. If the files have another, the volume was chosen on an outdated reading, and the pod fails.
  * @param writtenAt {@link Reading#writtenAt}
  * @param tornBytes {@link Reading#tornBytes}
  * @param position what the server is to be: a primary, with a config epoch above all that are known. A standalone server has no

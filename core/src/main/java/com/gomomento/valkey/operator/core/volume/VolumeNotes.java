@@ -81,7 +81,7 @@ public final class VolumeNotes {
         return position.write(new KeyValueText.Writer()).text();
     }
 
-    /** Returns where the volume's server stood; empty if the operator has never heard from it. */
+    /** Returns the last known position of the volume's server; empty if that server has never answered the operator. */
     public static Optional<Position> position(Volume volume) {
         return KeyValueText.parse(text(volume, POSITION), Position::read);
     }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A pod is deleted only if its server owns no slot. A replica may have been elected meanwhile, and Kubernetes can't check
  *       slots.
- *    <li>A volume is deleted only if the primaries that have newer data are still there.
+ *   <li>A volume is deleted only if the primaries that have newer data are still there.
  *   <li>Slots are claimed only if no node has them. Another operator may have let another node claim them meanwhile. The claimant
  *       is new, so it has not heard of that.
  *   <li>No primary hands over if that was decided a while ago. Too few of the other primaries may serve by now.

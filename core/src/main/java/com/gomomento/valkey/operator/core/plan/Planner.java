@@ -53,10 +53,10 @@ import com.gomomento.valkey.operator.core.plan.status.Advice;
 import com.gomomento.valkey.operator.core.plan.status.DiagnosisRule;
 import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
+import com.gomomento.valkey.operator.core.plan.status.NextStatus;
 import com.gomomento.valkey.operator.core.plan.status.NextSteps;
 import com.gomomento.valkey.operator.core.plan.status.StatusPace;
 import com.gomomento.valkey.operator.core.plan.status.StatusWithoutSpec;
-import com.gomomento.valkey.operator.core.plan.status.StatusWriter;
 import com.gomomento.valkey.operator.core.plan.volumes.AppendOnlyFileRule;
 import com.gomomento.valkey.operator.core.plan.volumes.InheritanceRule;
 import com.gomomento.valkey.operator.core.plan.volumes.RecoveryRule;
@@ -282,7 +282,7 @@ public final class Planner {
             draft.because(Reason.Kind.PAUSED, "nothing is changed while spec.paused is true");
         }
         LongWait.tell(situation, draft);
-        ClusterStatus status = StatusWriter.of(situation, draft)
+        ClusterStatus status = NextStatus.of(situation, draft)
                 .withSpecInForce(inForce.toStore(
                         written, published, isAccepted(declared, draft), UnprovenSpec.previous(declared)));
         tellTransition(situation, status, draft);

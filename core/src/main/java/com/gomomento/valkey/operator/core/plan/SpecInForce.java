@@ -194,7 +194,7 @@ public final class SpecInForce {
         DeclarationDetails details = written.details();
         Optional<Storage> storage = before.storage()
                 .map(old -> details.storage()
-                        .map(wanted -> new Storage(wanted.size(), wanted.className(), old.fsync(), old.whenDeleted()))
+                        .map(wanted -> wanted.withFsync(old.fsync()).withWhenDeleted(old.whenDeleted()))
                         .orElse(old))
                 .or(details::storage);
         DeclarationDetails kept =

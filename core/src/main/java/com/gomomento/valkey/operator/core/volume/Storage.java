@@ -25,6 +25,26 @@ public record Storage(String size, Optional<String> className, Fsync fsync, When
         return new Storage(size, Optional.empty(), Fsync.EVERY_SECOND, WhenDeleted.RETAIN);
     }
 
+    /** Returns a copy with another size. */
+    public Storage withSize(String other) {
+        return new Storage(other, className, fsync, whenDeleted);
+    }
+
+    /** Returns a copy that names this StorageClass. */
+    public Storage withClassName(String other) {
+        return new Storage(size, Optional.of(other), fsync, whenDeleted);
+    }
+
+    /** Returns a copy with another {@link #fsync}. */
+    public Storage withFsync(Fsync other) {
+        return new Storage(size, className, other, whenDeleted);
+    }
+
+    /** Returns a copy with another {@link #whenDeleted}. */
+    public Storage withWhenDeleted(WhenDeleted other) {
+        return new Storage(size, className, fsync, other);
+    }
+
     /** Returns the size in bytes. */
     public long bytes() {
         return bytes(size).orElseThrow();

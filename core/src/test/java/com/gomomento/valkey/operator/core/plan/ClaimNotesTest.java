@@ -113,8 +113,7 @@ class ClaimNotesTest {
 
     @Test
     void theClusterOwnsItsClaimsOnlyWithWhenDeletedDelete() {
-        world.storage = Optional.of(
-                new Storage("1Gi", Optional.empty(), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.DELETE));
+        world.storage = Optional.of(Storage.of("1Gi").withWhenDeleted(Storage.WhenDeleted.DELETE));
         world.step();
         assertThat(world.volumes.values()).allMatch(volume -> volume.owner().isPresent());
 

@@ -76,8 +76,7 @@ class FullDiskTest {
     @Test
     void theUsersFsyncAlwaysWaitsForAFullDiskAndIsNeverTakenBack() {
         Storage usual = Storage.of("1Gi");
-        world.storage =
-                Optional.of(new Storage(usual.size(), usual.className(), Storage.Fsync.ALWAYS, usual.whenDeleted()));
+        world.storage = Optional.of(usual.withFsync(Storage.Fsync.ALWAYS));
         SceneNode primary = scene.node(0, 0);
         primary.appendOnlyFile = Optional.of(REWRITE_FAILED);
 

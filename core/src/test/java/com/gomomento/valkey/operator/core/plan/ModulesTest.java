@@ -156,9 +156,8 @@ class ModulesTest {
         wish("");
         scene.nodes.clear();
         ClusterDeclaration cache = scene.declaration();
-        ClusterDeclaration durable = cache.withDetails(cache.details()
-                .withStorage(Optional.of(
-                        new Storage("1Gi", Optional.empty(), Storage.Fsync.ALWAYS, Storage.WhenDeleted.RETAIN))));
+        ClusterDeclaration durable = cache.withDetails(
+                cache.details().withStorage(Optional.of(Storage.of("1Gi").withFsync(Storage.Fsync.ALWAYS))));
 
         assertThat(ModuleDrops.refusal(scene.spec(), durable, scene.observation(), before))
                 .isPresent();

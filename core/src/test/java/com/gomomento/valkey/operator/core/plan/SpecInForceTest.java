@@ -67,8 +67,8 @@ class SpecInForceTest {
             scene.told = scene.told.map(status -> status.withSpecInForce(Optional.empty()));
         }
         editInvalidly();
-        world.storage =
-                Optional.of(new Storage("1Gi", Optional.empty(), Storage.Fsync.ALWAYS, Storage.WhenDeleted.DELETE));
+        world.storage = Optional.of(
+                Storage.of("1Gi").withFsync(Storage.Fsync.ALWAYS).withWhenDeleted(Storage.WhenDeleted.DELETE));
 
         assertThat(step().actions()).isEmpty();
     }

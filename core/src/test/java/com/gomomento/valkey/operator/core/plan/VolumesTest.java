@@ -104,8 +104,7 @@ class VolumesTest {
         assertThat(status.condition("NeedsAttention").orElseThrow().message())
                 .contains("each replaced pod uses one up", "StorageClass standard has reclaimPolicy Retain");
 
-        world.storage = Optional.of(
-                new Storage("1Gi", Optional.of("fast"), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.RETAIN));
+        world.storage = Optional.of(Storage.of("1Gi").withClassName("fast"));
 
         assertThat(world.step().status().condition("NeedsAttention")).isEmpty();
     }
@@ -203,8 +202,7 @@ class VolumesTest {
 
     @Test
     void aSmallerSizeOrTheNameOfTheDefaultClassReplacesNoPod() {
-        world.storage = Optional.of(
-                new Storage("512Mi", Optional.of("standard"), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.RETAIN));
+        world.storage = Optional.of(Storage.of("512Mi").withClassName("standard"));
 
         assertThat(world.step().actions()).isEmpty();
     }

@@ -129,7 +129,7 @@ final class Schema {
         return switch (schema.path("type").asText()) {
             case "object" -> exampleObject(schema);
             case "array" -> new ArrayList<>(List.of(example(schema.path("items"))));
-            case "integer", "number" -> 1;
+            case "integer", "number" -> Math.max(1, schema.path("minimum").asInt());
             case "boolean" -> true;
             default -> exampleText(schema);
         };

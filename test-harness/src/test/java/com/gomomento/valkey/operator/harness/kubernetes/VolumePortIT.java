@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -37,8 +36,7 @@ class VolumePortIT extends SharedBed {
 
     private static final ActionResult APPLIED = new ActionResult.Applied();
     private static final ActionResult ALREADY_DONE = new ActionResult.AlreadyDone();
-    private static final Storage STORAGE =
-            new Storage("1Gi", Optional.of("no-such-class"), Storage.Fsync.EVERY_SECOND, Storage.WhenDeleted.RETAIN);
+    private static final Storage STORAGE = Storage.of("1Gi").withClassName("no-such-class");
 
     @Test
     void aNewMemberGetsOneClaimEvenIfItsPodIsCreatedTwice() throws Exception {

@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CrowdedNode;
-import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.HashSet;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class MoveApartRule implements Rule.Change {
     public void apply(Situation situation, Draft draft) {
         if (!situation.formed()
                 || !draft.reasons().isEmpty()
-                || Filling.holdsChanges(situation).isPresent()) {
+                || MoverWaits.obstacleToChange(situation).isPresent()) {
             return;
         }
         Optional<CrowdedNode.Move> move = new CrowdedNode(situation).move();

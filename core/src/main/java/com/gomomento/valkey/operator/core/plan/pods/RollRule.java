@@ -9,10 +9,10 @@ import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.Downgrade;
 import com.gomomento.valkey.operator.core.plan.situation.BackupSources;
-import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.InPlaceResize;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
+import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
@@ -27,7 +27,7 @@ import java.util.Optional;
  * <p>Action: create its successor beside it, one at a time, replicas first. Other rules do the rest.
  *
  * <p>Evidence: the shard is in order, apart from what a replacement mends. Nothing else is being replaced, no slots move, the
- * cluster has a quorum, the data fits, and no backup waits.
+ * cluster has a quorum, the data fits, and no backup waits or runs.
  *
  * <p>Guard: the name derives from the old member, so deciding twice creates one.
  *
@@ -71,7 +71,7 @@ public final class RollRule implements Rule.Change {
         }
         // A drain has a deadline, so it does not wait for a mover. Nor does the repair of a replica that is too old for
         // its primary. A full disk holds neither up.
-        Optional<String> obstacle = Filling.holdsChanges(situation)
+        Optional<String> obstacle = MoverWaits.obstacleToChange(situation)
                 .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
                 .filter(_ -> drain(outdated, situation).isEmpty())
                 .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica))

@@ -6,7 +6,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.CrowdedNode;
-import com.gomomento.valkey.operator.core.plan.situation.Filling;
+import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -36,7 +36,7 @@ public final class SpreadRule implements Rule.Change {
         if (!situation.formed()
                 || !draft.reasons().isEmpty()
                 || !draft.actions().isEmpty()
-                || Filling.holdsChanges(situation).isPresent()) {
+                || MoverWaits.obstacleToChange(situation).isPresent()) {
             return;
         }
         CrowdedNode crowded = new CrowdedNode(situation);

@@ -69,20 +69,4 @@ public final class Filling {
     public static boolean closes(Member member, Situation situation) {
         return of(situation).filter(fill -> fill.closes(member.shard())).isPresent();
     }
-
-    /** Returns what a change that is no repair waits for, as a clause. It would make the mover begin anew. */
-    public static Optional<String> holdsChanges(Situation situation) {
-        return of(situation)
-                .filter(Fill::needsMover)
-                .map(fill -> "the " + fill.user().purpose() + " is over")
-                .or(() -> BackupSources.running(situation).map(_ -> "the backup is over"));
-    }
-
-    /** Like {@link #holdsChanges}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */
-    public static Optional<String> holdsMoves(Situation situation) {
-        return of(situation)
-                .flatMap(Fill::lost)
-                .map(_ -> "the lost slots are served again")
-                .or(() -> holdsChanges(situation));
-    }
 }

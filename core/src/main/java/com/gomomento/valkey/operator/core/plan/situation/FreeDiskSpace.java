@@ -22,13 +22,13 @@ public final class FreeDiskSpace {
 
     /** Returns what a live member waits for before it syncs each write and gets this many more bytes, as a clause. */
     public static Optional<String> obstacle(Member member, long moreBytes, Situation situation) {
-        boolean lacksRoom = isFailing(member, situation) || isFilling(member, moreBytes, situation);
+        boolean lacksRoom = isFailing(member, situation) || rewriteMayNotFit(member, moreBytes, situation);
         return lacksRoom ? awaitedRoom(member, situation) : Optional.empty();
     }
 
     /** Returns what a live replica waits for before it becomes the primary as planned, as a clause. It must not be worse off than the primary. */
     public static Optional<String> obstacleToLead(Member heir, Member owner, Situation situation) {
-        boolean worseOff = isNearlyFull(heir, situation) && !isNearlyFull(owner, situation);
+        boolean worseOff = isUnfitToLead(heir, situation) && !isUnfitToLead(owner, situation);
         return worseOff ? awaitedRoom(heir, situation) : Optional.empty();
     }
 
@@ -72,15 +72,15 @@ public final class FreeDiskSpace {
     }
 
     /** True if the next rewrite may not fit on a member's volume, once the server has got this many more bytes. */
-    public static boolean isFilling(Member member, long moreBytes, Situation situation) {
+    public static boolean rewriteMayNotFit(Member member, long moreBytes, Situation situation) {
         return member.appendOnlyFile()
                 .filter(file -> exceeds(Rewrites.peakBytes(member, file) + moreBytes, capacity(member, situation)))
                 .isPresent();
     }
 
-    private static boolean isNearlyFull(Member member, Situation situation) {
+    private static boolean isUnfitToLead(Member member, Situation situation) {
         return isFailing(member, situation)
-                || (Rewrites.isDue(member) && isFilling(member, 0, situation))
+                || (Rewrites.isDue(member) && rewriteMayNotFit(member, 0, situation))
                 || member.appendOnlyFile()
                         .filter(file -> exceeds(file.bytes(), capacity(member, situation)))
                         .isPresent();

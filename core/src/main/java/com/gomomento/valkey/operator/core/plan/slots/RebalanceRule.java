@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
+import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
@@ -96,7 +97,7 @@ public final class RebalanceRule implements Rule.Change {
             draft.resharding().noteBegunByOthers();
         }
         Optional<String> obstacle = situation.complete()
-                ? Filling.holdsMoves(situation)
+                ? MoverWaits.obstacleToMove(situation)
                         .filter(_ -> forMover.isEmpty())
                         .or(() -> startAll(distribution, holders, situation, draft))
                 : Optional.of("every slot has an owner");

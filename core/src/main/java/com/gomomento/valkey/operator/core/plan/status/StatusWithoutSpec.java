@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the status of a step that has no spec in force, and so runs no rule. It takes what it must from the written spec. */
 public final class StatusWithoutSpec {
@@ -72,18 +73,17 @@ public final class StatusWithoutSpec {
         String endpoint =
                 declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
         boolean creating = published.filter(ClusterStatus::creating).isPresent();
+        List<ClusterStatus.Condition> kept = Stream.of(
+                        published.flatMap(ClusterStatus::loss).map(NextStatus::dataLost),
+                        published.flatMap(ClusterStatus::memoryKills).map(NextStatus::outOfMemory),
+                        CertificateExpiry.of(published))
+                .flatMap(Optional::stream)
+                .toList();
         return new ClusterStatus(
                 ClusterState.INVALID,
                 problem,
                 declaration.generation(),
-                StatusWriter.conditions(
-                        ClusterState.INVALID,
-                        creating,
-                        problem,
-                        published.flatMap(ClusterStatus::loss),
-                        published.flatMap(ClusterStatus::memoryKills),
-                        Optional.empty(),
-                        CertificateExpiry.of(published).stream().toList()),
+                NextStatus.withState(ClusterState.INVALID, creating, problem, kept),
                 published.map(ClusterStatus::shards).orElse(0),
                 nodes,
                 (int) nodes.stream().filter(ClusterStatus.Node::ready).count(),

@@ -124,7 +124,7 @@ public final class VolumeHealth {
                 .or(() -> risk(
                         "DiskFilling",
                         situation,
-                        (member, _, _) -> FreeDiskSpace.isFilling(member, 0, situation),
+                        (member, _, _) -> FreeDiskSpace.rewriteMayNotFit(member, 0, situation),
                         VolumeHealth::filling))
                 .or(
                         () -> risk(

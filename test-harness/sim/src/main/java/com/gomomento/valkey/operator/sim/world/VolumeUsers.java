@@ -163,9 +163,7 @@ final class VolumeUsers {
         return switch (chance.below(4)) {
             case 0 -> Optional.empty();
             case 1 -> Optional.of(VolumeScenarios.storage(chance));
-            default ->
-                Optional.of(
-                        new Storage((now.bytes() >> 30) + 1 + "Gi", now.className(), now.fsync(), now.whenDeleted()));
+            default -> Optional.of(now.withSize((now.bytes() >> 30) + 1 + "Gi"));
         };
     }
 

@@ -26,16 +26,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes into {@code status} what was observed. It depends only on the situation and the reasons, and decides nothing. */
-public final class StatusWriter {
+public final class NextStatus {
 
     private static final int NAMED_RANGES = 4;
 
-    private StatusWriter() {}
+    private NextStatus() {}
 
     /** Returns the status of a cluster whose spec is known. */
     public static ClusterStatus of(Situation situation, Draft draft) {
         ClusterState state = state(situation, draft);
-        List<Reason> reasons = draft.reasons();
         Optional<BackupSummary> backup = BackupHealth.summary(situation, draft);
         String message = state == ClusterState.FAILED
                 ? creationFailure(situation, draft).orElseThrow()
@@ -53,26 +52,11 @@ public final class StatusWriter {
                 state,
                 message,
                 situation.metadata().generation(),
-                conditions(
+                withState(
                         state,
                         !situation.hasBeenActive() && !allServed(situation),
                         message,
-                        DataLoss.of(situation, draft),
-                        situation.deaths().memoryKills().message(),
-                        SizeConditions.loweredMaxmemory(situation)
-                                .or(() -> MemoryRisk.warning(situation.spec().resolved())),
-                        Stream.concat(
-                                        Stream.of(
-                                                        CertificateExpiry.of(situation),
-                                                        Passwords.oldPasswords(situation),
-                                                        Advice.of(situation, draft),
-                                                        SizeConditions.of(situation),
-                                                        BackupHealth.condition(backup, situation),
-                                                        VolumeHealth.risk(situation),
-                                                        VolumeHealth.starts(situation))
-                                                .flatMap(Optional::stream),
-                                        MachineConditions.of(situation, state, reasons).stream())
-                                .toList()),
+                        conditions(situation, state, backup, draft)),
                 serving,
                 nodes,
                 ready,
@@ -170,14 +154,37 @@ public final class StatusWriter {
                                         == Lifecycle.JOINING);
     }
 
-    static List<Condition> conditions(
-            ClusterState state,
-            boolean creating,
-            String message,
-            Optional<String> loss,
-            Optional<String> memoryKills,
-            Optional<String> memoryRisk,
-            List<Condition> others) {
+    /** Returns the conditions that are shown only while they are true. */
+    private static List<Condition> conditions(
+            Situation situation, ClusterState state, Optional<BackupSummary> backup, Draft draft) {
+        Optional<String> memoryRisk = SizeConditions.loweredMaxmemory(situation)
+                .or(() -> MemoryRisk.warning(situation.spec().resolved()));
+        Stream<Optional<Condition>> all = Stream.of(
+                DataLoss.of(situation, draft).map(NextStatus::dataLost),
+                situation.deaths().memoryKills().message().map(NextStatus::outOfMemory),
+                memoryRisk.map(message -> new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", message)),
+                CertificateExpiry.of(situation),
+                Passwords.oldPasswords(situation),
+                Advice.of(situation, draft),
+                SizeConditions.of(situation),
+                BackupHealth.condition(backup, situation),
+                VolumeHealth.risk(situation),
+                VolumeHealth.starts(situation));
+        return Stream.concat(
+                        all.flatMap(Optional::stream), MachineConditions.of(situation, state, draft.reasons()).stream())
+                .toList();
+    }
+
+    static Condition dataLost(String message) {
+        return new Condition(ClusterStatus.DATA_LOST, true, "NoCopyLeft", message);
+    }
+
+    static Condition outOfMemory(String message) {
+        return new Condition(ClusterStatus.OUT_OF_MEMORY, true, "NodeKilled", message);
+    }
+
+    /** Returns these conditions together with those that repeat the state. */
+    static List<Condition> withState(ClusterState state, boolean creating, String message, List<Condition> others) {
         String reason = state.word();
         // This tells a cluster that serves but was never Active from an empty one: see ClusterStatus.creating().
         ClusterState stage = state == ClusterState.CREATING ? ClusterState.UPDATING : state;
@@ -186,12 +193,6 @@ public final class StatusWriter {
         List<Condition> conditions = new ArrayList<>(List.of(
                 new Condition("Ready", state == ClusterState.ACTIVE, reason, message),
                 new Condition(ClusterStatus.PROGRESSING, progressing, progress, progressing ? message : "")));
-        loss.ifPresent(
-                sentence -> conditions.add(new Condition(ClusterStatus.DATA_LOST, true, "NoCopyLeft", sentence)));
-        memoryKills.ifPresent(
-                sentence -> conditions.add(new Condition(ClusterStatus.OUT_OF_MEMORY, true, "NodeKilled", sentence)));
-        memoryRisk.ifPresent(
-                sentence -> conditions.add(new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", sentence)));
         conditions.addAll(others);
         if (state == ClusterState.INVALID || state == ClusterState.FAILED) {
             // Flux and other users of kstatus stop waiting when they see this.

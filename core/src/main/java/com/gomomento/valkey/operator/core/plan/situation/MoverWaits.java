@@ -1,0 +1,25 @@
+package com.gomomento.valkey.operator.core.plan.situation;
+
+import com.gomomento.valkey.operator.core.backup.Fill;
+import java.util.Optional;
+
+/** What waits while a mover copies data. {@link BackupSources#awaited} has the wait for a backup that has not begun. */
+public final class MoverWaits {
+    private MoverWaits() {}
+
+    /** Returns what a change that is no repair waits for, as a clause. It would make the mover begin anew. */
+    public static Optional<String> obstacleToChange(Situation situation) {
+        return Filling.of(situation)
+                .filter(Fill::needsMover)
+                .map(fill -> "the " + fill.user().purpose() + " is over")
+                .or(() -> BackupSources.running(situation).map(_ -> "the backup is over"));
+    }
+
+    /** Like {@link #obstacleToChange}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */
+    public static Optional<String> obstacleToMove(Situation situation) {
+        return Filling.of(situation)
+                .flatMap(Fill::lost)
+                .map(_ -> "the lost slots are served again")
+                .or(() -> obstacleToChange(situation));
+    }
+}

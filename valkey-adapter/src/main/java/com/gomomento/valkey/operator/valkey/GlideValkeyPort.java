@@ -53,7 +53,6 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private final Observer observer;
     private final ValkeyCommands executor;
     private final ValkeyCommands onSockets;
-    private final Transport transport;
     private final HeldConnections held;
     private final Certificates certificates;
     private final Thread housekeeper;
@@ -88,8 +87,9 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 settings.connections(),
                 settings.openingsAtOnce());
         this.clock = clock;
-        this.transport = settings.transport().whyUnavailable().isEmpty() ? settings.transport() : Transport.SOCKET;
-        this.connections = new Connections(limits, transport == Transport.GLIDE, System::nanoTime);
+        boolean glide = settings.transport() == Transport.GLIDE
+                && Transport.GLIDE.whyUnavailable().isEmpty();
+        this.connections = new Connections(limits, glide, System::nanoTime);
         this.fanOut = new FanOut();
         this.observer = new Observer(connections, fanOut, limits);
         this.executor = new ValkeyCommands(connections, fanOut, limits);
@@ -151,11 +151,6 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         public Settings withTransport(Transport other) {
             return new Settings(knock, observe, command, idle, connections, openingsAtOnce, other);
         }
-    }
-
-    /** Returns the transport in use. */
-    public Transport transport() {
-        return transport;
     }
 
     @Override

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads and changes the users of running servers. */
-public final class AclUsers implements UsersPort {
+public record AclUsers(Connections connections, FanOut fanOut, Limits limits) implements UsersPort {
     private static final List<String> LIST = List.of("ACL", "LIST");
     private static final List<String> LOGIN = List.of("CONFIG", "GET", "primaryuser", "primaryauth");
 
@@ -53,16 +53,6 @@ public final class AclUsers implements UsersPort {
 
     private static final Pattern REFUSED_RULE = Pattern.compile("Error in ACL SETUSER modifier '(\\S*)': (.*)");
     private static final Pattern HASH = Pattern.compile("[0-9a-fA-F]{64}");
-
-    private final Connections connections;
-    private final FanOut fanOut;
-    private final Limits limits;
-
-    public AclUsers(Connections connections, FanOut fanOut, Limits limits) {
-        this.connections = connections;
-        this.fanOut = fanOut;
-        this.limits = limits;
-    }
 
     @Override
     public SortedMap<NodeName, ServerUsers> list(List<Target> servers) {
@@ -130,11 +120,11 @@ public final class AclUsers implements UsersPort {
         if (lines(list).count() > MOST_USERS) {
             return Optional.of("its reply to ACL LIST exceeds the operator's limit of " + MOST_USERS + " users");
         }
-        return lines(list)
-                                .flatMapToInt(String::chars)
-                                .filter(letter -> letter == ' ')
-                                .count()
-                        > MOST_RULES
+        long rules = lines(list)
+                .flatMapToInt(String::chars)
+                .filter(letter -> letter == ' ')
+                .count();
+        return rules > MOST_RULES
                 ? Optional.of("its reply to ACL LIST exceeds the operator's limit of " + MOST_RULES + " rules")
                 : Optional.empty();
     }
@@ -176,13 +166,14 @@ public final class AclUsers implements UsersPort {
         commands.add(LIST);
         trials.forEach(trial -> commands.add(List.of("ACL", "DELUSER", trial.name())));
         List<Reply> replies = connections.to(server).ask(commands, limits.command());
-        if (excess(replies.get(trials.size())).isPresent()) {
+        Reply listed = replies.get(trials.size());
+        if (excess(listed).isPresent()) {
             return Map.of();
         }
         Map<String, String> wordings = new HashMap<>();
-        accounts(replies.get(trials.size()))
-                .forEach(account ->
-                        wordings.put(account.name(), account.permissions().getFirst()));
+        for (Account account : accounts(listed)) {
+            wordings.put(account.name(), account.permissions().getFirst());
+        }
         Map<String, Ruling> rulings = new HashMap<>();
         for (int i = 0; i < trials.size(); i++) {
             Matcher refused = REFUSED_RULE.matcher(replies.get(i) instanceof Reply.Refusal(String words) ? words : "");

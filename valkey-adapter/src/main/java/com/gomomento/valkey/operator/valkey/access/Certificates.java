@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.valkey.wire.Reply;
 import com.gomomento.valkey.operator.valkey.wire.SocketLink;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,16 +63,13 @@ public final class Certificates implements TlsPort {
     private Optional<ServedCertificate> handshake(Target server) {
         try (SocketLink link = SocketLink.withTls(server, connections.share(server), limits.observe())) {
             List<X509Certificate> chain = link.certificates();
-            return Optional.of(new ServedCertificate(
-                    chain.getFirst().getSerialNumber().toString(16),
-                    chain.stream()
-                            .map(certificate -> certificate.getNotAfter().toInstant())
-                            .min(Comparator.naturalOrder())
-                            .orElseThrow(),
-                    ReportReader.directives(connections
-                            .adopt(link, server)
-                            .ask(QUESTIONS, limits.observe())
-                            .getFirst())));
+            Instant expiry = chain.stream()
+                    .map(certificate -> certificate.getNotAfter().toInstant())
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow();
+            String serial = chain.getFirst().getSerialNumber().toString(16);
+            List<Reply> replies = connections.adopt(link, server).ask(QUESTIONS, limits.observe());
+            return Optional.of(new ServedCertificate(serial, expiry, ReportReader.directives(replies.getFirst())));
         } catch (NoAnswer | MalformedReply | IOException e) {
             return Optional.empty();
         }

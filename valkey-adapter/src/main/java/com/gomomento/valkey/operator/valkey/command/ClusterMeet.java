@@ -26,17 +26,7 @@ import java.util.SortedMap;
  * <p>A peer that can't be checked is left out, and the others are still met. If only some were met, the result is
  * {@code Unknown}, so that the caller looks again.
  */
-final class ClusterMeet {
-
-    private final ValkeyCommands executor;
-    private final FanOut fanOut;
-    private final Limits limits;
-
-    ClusterMeet(ValkeyCommands executor, FanOut fanOut, Limits limits) {
-        this.executor = executor;
-        this.fanOut = fanOut;
-        this.limits = limits;
-    }
+record ClusterMeet(ValkeyCommands executor, FanOut fanOut, Limits limits) {
 
     /** The result of checking one peer. */
     private sealed interface Check {}
@@ -67,8 +57,7 @@ final class ClusterMeet {
         int met = 0;
         for (ActionResult result : commands.isEmpty() ? List.<ActionResult>of() : executor.tellAll(seen, commands)) {
             switch (result) {
-                case Applied applied -> met++;
-                case AlreadyDone done -> met++;
+                case Applied _, AlreadyDone _ -> met++;
                 case Told told -> throw new IllegalStateException("a meeting returns no directives");
                 case Rejected rejected -> unmet.add(rejected.reason());
                 case Unknown unknown -> {

@@ -22,16 +22,10 @@ import java.util.stream.Collectors;
  * load functions on all of them. A slot migration doesn't copy them. Without this, calls would fail for every key that
  * has moved.
  */
-final class FunctionCopy {
+record FunctionCopy(ValkeyCommands executor) {
 
     /** The size of a dump without functions: only its version and checksum. */
     private static final int EMPTY_DUMP_BYTES = 10;
-
-    private final ValkeyCommands executor;
-
-    FunctionCopy(ValkeyCommands executor) {
-        this.executor = executor;
-    }
 
     /**
      * Copies the functions from any primary with slots, if the claiming node has none yet. So a lost shard comes back

@@ -23,22 +23,10 @@ import java.util.stream.IntStream;
  * <p>If half of the allowed connections are already open, only one is used. More would close connections that others
  * use.
  */
-final class Lanes {
+record Lanes(ValkeyCommands executor, Connections connections, FanOut fanOut, Limits limits) {
 
     /** How many connections share the commands. {@link SlotKeys} uses those after them. */
     static final int LANES = 8;
-
-    private final ValkeyCommands executor;
-    private final Connections connections;
-    private final FanOut fanOut;
-    private final Limits limits;
-
-    Lanes(ValkeyCommands executor, Connections connections, FanOut fanOut, Limits limits) {
-        this.executor = executor;
-        this.connections = connections;
-        this.fanOut = fanOut;
-        this.limits = limits;
-    }
 
     /** Returns the keys of a server that the caller has just looked at. */
     SlotKeys keysOf(Seen node) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Asks the two ends of a move what decides whether one can take the other's data. */
-final class MoveEnds {
+record MoveEnds(ValkeyCommands executor) {
 
     private static final String DATABASES = "cluster-databases";
     private static final String NODE_TIMEOUT = "cluster-node-timeout";
@@ -24,12 +24,6 @@ final class MoveEnds {
 
     private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\r\\n]*),ver=(-?\\d{1,10}),");
     private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,10}):keys=");
-
-    private final ValkeyCommands executor;
-
-    MoveEnds(ValkeyCommands executor) {
-        this.executor = executor;
-    }
 
     /** Reads a server's running configuration. The spec does not tell it: a server keeps what it was started with. */
     MoveCheck.End read(Seen server) throws NoAnswer, Stopped {

@@ -53,18 +53,16 @@ final class SlotMover {
             return new Rejected(action.target().name() + " is no longer at "
                     + action.target().ip());
         }
-        return checked(
-                source,
-                target,
-                action,
-                seen -> action.method() == MoveSlots.Method.ATOMIC
-                        ? prepared(
-                                source,
-                                seen,
-                                action,
-                                (_, obstacle) -> obstacle.<ActionResult>map(Rejected::new)
-                                        .orElseGet(atomic))
-                        : keyByKey(source, seen, action));
+        return checked(source, target, action, seen -> {
+            if (action.method() != MoveSlots.Method.ATOMIC) {
+                return keyByKey(source, seen, action);
+            }
+            return prepared(
+                    source,
+                    seen,
+                    action,
+                    (_, obstacle) -> obstacle.isPresent() ? new Rejected(obstacle.get()) : atomic.get());
+        });
     }
 
     /** Looks at the target, and goes on if both ends allow the move. */

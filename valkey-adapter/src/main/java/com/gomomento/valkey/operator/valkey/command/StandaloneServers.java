@@ -15,16 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads and changes servers that run with {@code cluster-enabled no}. */
-public final class StandaloneServers implements StandalonePort {
-    private final Connections connections;
-    private final FanOut fanOut;
-    private final Limits limits;
-
-    public StandaloneServers(Connections connections, FanOut fanOut, Limits limits) {
-        this.connections = connections;
-        this.fanOut = fanOut;
-        this.limits = limits;
-    }
+public record StandaloneServers(Connections connections, FanOut fanOut, Limits limits) implements StandalonePort {
 
     @Override
     public SortedMap<NodeName, StandaloneReport> observe(List<Target> targets) {

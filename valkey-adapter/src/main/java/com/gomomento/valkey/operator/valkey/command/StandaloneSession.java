@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** The commands for one standalone server. They all take the connection on which the first look was answered. */
 final class StandaloneSession implements StandalonePort.Session {
@@ -138,15 +137,14 @@ final class StandaloneSession implements StandalonePort.Session {
 
     private ActionResult tell(List<List<String>> commands, Duration limit) {
         try {
-            return ask(commands, limit).stream()
-                    .flatMap(reply -> reply instanceof Reply.Items(List<Reply> ofTransaction)
-                            ? ofTransaction.stream()
-                            : Stream.of(reply))
-                    .<ActionResult>flatMap(reply -> reply instanceof Reply.Refusal(String words)
-                            ? Stream.of(new ActionResult.Rejected(words))
-                            : Stream.empty())
-                    .findFirst()
-                    .orElse(new ActionResult.Applied());
+            for (Reply reply : ask(commands, limit)) {
+                for (Reply part : reply instanceof Reply.Items(List<Reply> ofExec) ? ofExec : List.of(reply)) {
+                    if (part instanceof Reply.Refusal(String words)) {
+                        return new ActionResult.Rejected(words);
+                    }
+                }
+            }
+            return new ActionResult.Applied();
         } catch (NoAnswer e) {
             return new ActionResult.Unknown(e.sentence());
         }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.valkey.command;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Runs one action on one connection: reads the node's state, checks the guard, then sends the command.
@@ -183,18 +183,13 @@ public final class ValkeyCommands {
     }
 
     private static ActionResult result(Reply reply) {
-        return switch (reply) {
-            case Reply.Text done -> new Applied();
-            case Reply.Items done -> new Applied();
-            case Reply.Refusal refusal -> new Rejected(refusal.words());
-        };
+        return reply instanceof Reply.Refusal(String words) ? new Rejected(words) : new Applied();
     }
 
     private ActionResult claim(Seen seen, ClaimSlots action) {
         SlotSet missing = action.slots().minus(seen.now().self().slots());
         return switch (separateEpoch(seen, action)) {
-            case Applied done -> addSlots(seen, action, missing);
-            case AlreadyDone done -> addSlots(seen, action, missing);
+            case Applied _, AlreadyDone _ -> addSlots(seen, action, missing);
             case Told told -> throw new IllegalStateException("setting an epoch returns no directives");
             case Rejected rejected -> rejected;
             case Unknown unknown -> unknown;
@@ -209,14 +204,11 @@ public final class ValkeyCommands {
         if (seen.now().view().size() > 1) {
             return tell(seen, List.of("CLUSTER", "BUMPEPOCH"));
         }
-        return seen.now().self().epoch().value() == 0
-                ? tell(
-                        seen,
-                        List.of(
-                                "CLUSTER",
-                                "SET-CONFIG-EPOCH",
-                                Long.toString(action.epoch().value())))
-                : new AlreadyDone();
+        if (seen.now().self().epoch().value() != 0) {
+            return new AlreadyDone();
+        }
+        String epoch = Long.toString(action.epoch().value());
+        return tell(seen, List.of("CLUSTER", "SET-CONFIG-EPOCH", epoch));
     }
 
     /**
@@ -225,24 +217,22 @@ public final class ValkeyCommands {
      */
     private ActionResult addSlots(Seen seen, ClaimSlots action, SlotSet missing) {
         SlotSet disowned = missing.and(action.disowned()).and(seen.now().view().slots());
-        List<String> add = ranges("ADDSLOTSRANGE", missing);
+        List<String> add = withRanges(missing, "ADDSLOTSRANGE");
         return disowned.isEmpty()
                 ? tell(seen, add)
-                : tellAll(seen, List.of(ranges("DELSLOTSRANGE", disowned), add)).getLast();
+                : tellAll(seen, List.of(withRanges(disowned, "DELSLOTSRANGE"), add))
+                        .getLast();
     }
 
-    private static List<String> ranges(String subcommand, SlotSet slots) {
-        List<String> command = new ArrayList<>(List.of("CLUSTER", subcommand));
-        command.addAll(ends(slots));
-        return List.copyOf(command);
-    }
-
-    /** The first and last slot of each range. */
-    private static List<String> ends(SlotSet slots) {
-        return slots.ranges().stream()
-                .flatMap(range -> Stream.of(range.first(), range.last()))
-                .map(String::valueOf)
-                .toList();
+    /** Returns a {@code CLUSTER} command that ends with the first and last slot of each range. */
+    private static List<String> withRanges(SlotSet slots, String... subcommand) {
+        List<String> command = new ArrayList<>(List.of("CLUSTER"));
+        command.addAll(List.of(subcommand));
+        for (SlotRange range : slots.ranges()) {
+            command.add(Integer.toString(range.first()));
+            command.add(Integer.toString(range.last()));
+        }
+        return command;
     }
 
     private ActionResult forget(Seen seen, Forget action) {
@@ -261,11 +251,9 @@ public final class ValkeyCommands {
     }
 
     private static List<String> migrate(MoveSlots action) {
-        List<String> command = new ArrayList<>(List.of("CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"));
-        command.addAll(ends(action.slots()));
-        command.add("NODE");
-        command.add(action.target().nodeId().value());
-        return List.copyOf(command);
+        List<String> command = withRanges(action.slots(), "MIGRATESLOTS", "SLOTSRANGE");
+        command.addAll(List.of("NODE", action.target().nodeId().value()));
+        return command;
     }
 
     private ActionResult setDirectives(Seen seen, ValkeyAction.SetDirectives action) {

@@ -23,7 +23,8 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /** Notices the end of primaries, and asks the quick questions that prove it. */
-public final class Failovers implements FailoverPort {
+public record Failovers(HeldConnections held, Connections connections, FanOut fanOut, ValkeyCommands executor)
+        implements FailoverPort {
     /** A port of a living Kubernetes node answers within a millisecond. */
     private static final Duration PORT = Duration.ofMillis(100);
 
@@ -32,18 +33,6 @@ public final class Failovers implements FailoverPort {
 
     /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
     private static final Duration QUESTION = Duration.ofMillis(150);
-
-    private final HeldConnections held;
-    private final Connections connections;
-    private final FanOut fanOut;
-    private final ValkeyCommands executor;
-
-    public Failovers(HeldConnections held, Connections connections, FanOut fanOut, ValkeyCommands executor) {
-        this.held = held;
-        this.connections = connections;
-        this.fanOut = fanOut;
-        this.executor = executor;
-    }
 
     @Override
     public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {

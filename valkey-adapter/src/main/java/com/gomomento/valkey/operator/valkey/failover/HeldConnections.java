@@ -110,11 +110,12 @@ public final class HeldConnections implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        clusters.values()
-                .forEach(lines -> lines.values().forEach(line -> {
-                    line.release();
-                    line.thread.interrupt();
-                }));
+        for (Map<Address, Line> lines : clusters.values()) {
+            for (Line line : lines.values()) {
+                line.release();
+                line.thread.interrupt();
+            }
+        }
         clusters.clear();
     }
 

@@ -33,6 +33,8 @@ public final class LoadReader {
             Role role = ReportReader.role(info);
             long imported = info.orZero("total_net_cluster_slot_import_bytes");
             long exported = info.orZero("total_net_cluster_slot_export_bytes");
+            long input = info.count("total_net_input_bytes") - info.orZero("total_net_repl_input_bytes") - imported;
+            long output = info.count("total_net_output_bytes") - info.orZero("total_net_repl_output_bytes") - exported;
             return Optional.of(new LoadSample(
                     info.text("run_id"),
                     takenAt,
@@ -42,14 +44,8 @@ public final class LoadReader {
                     memory.maxBytes(),
                     commands(info, role),
                     info.count("connected_clients"),
-                    Math.max(
-                            0,
-                            info.count("total_net_input_bytes") - info.orZero("total_net_repl_input_bytes") - imported),
-                    Math.max(
-                            0,
-                            info.count("total_net_output_bytes")
-                                    - info.orZero("total_net_repl_output_bytes")
-                                    - exported),
+                    Math.max(0, input),
+                    Math.max(0, output),
                     role,
                     imported + calls(info, "restore-asking"),
                     info.orZero("master_repl_offset"),

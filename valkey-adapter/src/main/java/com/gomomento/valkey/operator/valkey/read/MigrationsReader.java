@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -71,17 +70,10 @@ final class MigrationsReader {
     }
 
     private static SortedMap<String, String> fields(Reply entry) throws MalformedReply {
-        SortedMap<String, String> fields = new TreeMap<>();
-        if (entry instanceof Reply.Items items && items.items().size() % 2 == 0) {
-            for (int i = 0; i < items.items().size(); i += 2) {
-                if (items.items().get(i) instanceof Reply.Text name
-                        && items.items().get(i + 1) instanceof Reply.Text value) {
-                    fields.put(name.value(), value.value());
-                }
-            }
-            return fields;
+        if (!(entry instanceof Reply.Items(List<Reply> items)) || items.size() % 2 != 0) {
+            throw new MalformedReply("CLUSTER GETSLOTMIGRATIONS has an entry that is not a map", entry.toString());
         }
-        throw new MalformedReply("CLUSTER GETSLOTMIGRATIONS has an entry that is not a map", entry.toString());
+        return ReportReader.textPairs(items);
     }
 
     private static String field(SortedMap<String, String> fields, String name) {

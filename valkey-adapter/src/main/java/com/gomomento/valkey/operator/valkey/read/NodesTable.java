@@ -105,9 +105,7 @@ public record NodesTable(NodeId self, Beliefs view) {
         }
         Beliefs view = known.views.get(lines);
         if (view == null) {
-            Beliefs read = view(lines);
-            Beliefs first = known.views.putIfAbsent(lines, read);
-            view = first == null ? read : first;
+            view = known.views.merge(lines, view(lines), (first, _) -> first);
         }
         return new NodesTable(new NodeId(selves.getFirst()), view);
     }
@@ -115,12 +113,7 @@ public record NodesTable(NodeId self, Beliefs view) {
     private static Line line(List<String> fields, Known known) throws MalformedReply {
         String text = String.join(" ", fields);
         Line line = known.lines.get(text);
-        if (line == null) {
-            Line read = new Line(member(fields));
-            Line first = known.lines.putIfAbsent(text, read);
-            line = first == null ? read : first;
-        }
-        return line;
+        return line != null ? line : known.lines.merge(text, new Line(member(fields)), (first, _) -> first);
     }
 
     private static Beliefs view(Set<Line> lines) throws MalformedReply {
@@ -184,8 +177,8 @@ public record NodesTable(NodeId self, Beliefs view) {
     private static Set<String> flags(String field) {
         List<String> words = List.of(field.split(",", -1));
         Set<String> flags = new TreeSet<>(words);
-        require(flags.size() == words.size(), "a flag comes twice");
-        require(
+        Check.that(flags.size() == words.size(), "a flag comes twice");
+        Check.that(
                 flags.stream().allMatch(flag -> FLAG.matcher(flag).matches()),
                 "flags must be lower-case words with commas between them");
         return flags;
@@ -199,17 +192,17 @@ public record NodesTable(NodeId self, Beliefs view) {
     }
 
     private static boolean linkUp(String state) {
-        require(state.equals("connected") || state.equals("disconnected"), "link state is " + state);
+        Check.that(state.equals("connected") || state.equals("disconnected"), "link state is " + state);
         return state.equals("connected");
     }
 
     private static long epoch(String field) {
-        require(Check.isDigits(field, MOST_DIGITS), "'" + field + "' is not a whole number");
+        Check.that(Check.isDigits(field, MOST_DIGITS), "'" + field + "' is not a whole number");
         return Long.parseLong(field);
     }
 
     private static SlotRange range(String slots) {
-        require(SLOTS.matcher(slots).matches(), "'" + slots + "' is not a slot range");
+        Check.that(SLOTS.matcher(slots).matches(), "'" + slots + "' is not a slot range");
         int dash = slots.indexOf('-');
         int first = Integer.parseInt(dash < 0 ? slots : slots.substring(0, dash));
         return new SlotRange(first, dash < 0 ? first : Integer.parseInt(slots.substring(dash + 1)));
@@ -219,18 +212,13 @@ public record NodesTable(NodeId self, Beliefs view) {
         String[] parts = field.split(",", -1);
         // An IPv6 address contains colons, the port doesn't. So the last colon separates them.
         int colon = parts[0].lastIndexOf(':');
-        require(colon >= 0 && PORTS.matcher(parts[0].substring(colon + 1)).matches(), "address is not ip:port@busport");
+        Check.that(
+                colon >= 0 && PORTS.matcher(parts[0].substring(colon + 1)).matches(), "address is not ip:port@busport");
         return new Address(word(parts[0].substring(0, colon)), parts.length < 2 ? Optional.empty() : word(parts[1]));
     }
 
     private static Optional<String> word(String text) {
         return text.isBlank() || text.equals("?") ? Optional.empty() : Optional.of(text);
-    }
-
-    private static void require(boolean holds, String sentence) {
-        if (!holds) {
-            throw new IllegalArgumentException(sentence);
-        }
     }
 
     private record Address(Optional<String> ip, Optional<String> hostname) {}

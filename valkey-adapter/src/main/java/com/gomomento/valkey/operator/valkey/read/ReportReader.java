@@ -83,17 +83,22 @@ public final class ReportReader {
 
     /** Reads the answer to {@link #configGet}. */
     public static SortedMap<String, String> directives(Reply reply) throws MalformedReply {
-        SortedMap<String, String> directives = new TreeMap<>();
         if (!(reply instanceof Reply.Items(List<Reply> items)) || items.size() % 2 != 0) {
             throw new MalformedReply("CONFIG GET did not return a map", reply.toString());
         }
+        return textPairs(items);
+    }
+
+    /** Reads a list in which names and values alternate. It leaves out values that are not texts. */
+    static SortedMap<String, String> textPairs(List<Reply> items) {
+        SortedMap<String, String> pairs = new TreeMap<>();
         for (int i = 0; i < items.size(); i += 2) {
             if (items.get(i) instanceof Reply.Text(String name)
                     && items.get(i + 1) instanceof Reply.Text(String value)) {
-                directives.put(name, value);
+                pairs.put(name, value);
             }
         }
-        return directives;
+        return pairs;
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -169,7 +170,7 @@ public final class Connections implements AutoCloseable {
 
     private Link handToGlide(SocketLink loggedIn, Target target) throws NoAnswer {
         try {
-            takeTurn(openings);
+            awaitOpening();
             try {
                 return GlideLink.open(target, loggedIn.socket());
             } finally {
@@ -188,9 +189,9 @@ public final class Connections implements AutoCloseable {
                         + limits.observe().toMillis() + " ms");
     }
 
-    private void takeTurn(Semaphore turns) throws NoAnswer {
+    private void awaitOpening() throws NoAnswer {
         try {
-            if (!turns.tryAcquire(limits.observe().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!openings.tryAcquire(limits.observe().toMillis(), TimeUnit.MILLISECONDS)) {
                 throw crowded();
             }
         } catch (InterruptedException e) {
@@ -203,11 +204,7 @@ public final class Connections implements AutoCloseable {
     public void closeIdle() {
         long now = nanoClock.getAsLong();
         long idle = limits.idle().toNanos();
-        open.forEach((address, connection) -> {
-            if (now - connection.lastUse() > idle && open.remove(address, connection)) {
-                connection.close();
-            }
-        });
+        closeIf((_, connection) -> now - connection.lastUse() > idle);
     }
 
     /** Closes the connections to those addresses that a cluster has given up since the last call. */
@@ -217,11 +214,14 @@ public final class Connections implements AutoCloseable {
         if (!ips.equals(before)) {
             shares.assign(cluster.namespace(), before, ips);
         }
-        if (ips.containsAll(before)) {
-            return;
+        if (!ips.containsAll(before)) {
+            closeIf((address, _) -> before.contains(address.ip()) && !ips.contains(address.ip()));
         }
+    }
+
+    private void closeIf(BiPredicate<Address, AdminConnection> unwanted) {
         open.forEach((address, connection) -> {
-            if (before.contains(address.ip()) && !ips.contains(address.ip()) && open.remove(address, connection)) {
+            if (unwanted.test(address, connection) && open.remove(address, connection)) {
                 connection.close();
             }
         });

@@ -105,17 +105,10 @@ final class GlideLink implements Link {
         try {
             return new GlideLink(await(creation, Duration.ofMillis(CONNECT_MILLIS), target.password()), relay, target);
         } catch (NoAnswer e) {
-            closeWhenItComes(creation);
+            // The client may still be created after this thread has stopped waiting.
+            var _ = creation.thenAccept(GlideLink::closeQuietly);
             throw e;
         }
-    }
-
-    /**
-     * Closes a client that is created after its caller stopped waiting. If none is created, there is nothing to close.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    private static void closeWhenItComes(CompletableFuture<GlideClient> creation) {
-        creation.thenAccept(GlideLink::closeQuietly);
     }
 
     /** Each round trip ends at most {@value #GRACE_MILLIS} ms after the limit, even if GLIDE hangs. */

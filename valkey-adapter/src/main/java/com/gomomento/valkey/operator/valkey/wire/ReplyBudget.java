@@ -87,10 +87,8 @@ final class ReplyBudget implements AutoCloseable {
         long weight = Math.max(bytes, values * BYTES_PER_VALUE);
         if (weight > roomBytes) {
             boolean large = weight > MEDIUM_BYTES;
-            hold(share.take(
-                            large ? Good.LARGE_REPLIES : Good.MEDIUM_REPLIES,
-                            1,
-                            Duration.ofNanos(end - System.nanoTime()))
+            Good good = large ? Good.LARGE_REPLIES : Good.MEDIUM_REPLIES;
+            hold(share.take(good, 1, Duration.ofNanos(end - System.nanoTime()))
                     .orElseThrow(() -> new IOException("other large replies of this namespace were being read")));
             roomBytes = large ? Long.MAX_VALUE : MEDIUM_BYTES;
         }

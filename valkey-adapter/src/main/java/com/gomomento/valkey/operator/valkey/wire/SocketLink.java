@@ -65,13 +65,11 @@ public final class SocketLink implements Link {
             // A server that takes part in a handshake lives, whoever refuses whom.
             boolean refused = e.getCause() instanceof CertificateException
                     || String.valueOf(e.getMessage()).contains("fatal alert");
-            throw new NoAnswer(
-                    refused
-                            ? new Unreachable(Reason.COMPLAINS, "the TLS handshake failed: " + e.getMessage())
-                            : SocketProbe.failure(
-                                    deadline.hasPassed() ? new SocketTimeoutException() : e,
-                                    socket.wasAccepted(),
-                                    limit));
+            if (refused) {
+                throw new NoAnswer(Reason.COMPLAINS, "the TLS handshake failed: " + e.getMessage());
+            }
+            IOException cause = deadline.hasPassed() ? new SocketTimeoutException() : e;
+            throw new NoAnswer(SocketProbe.failure(cause, socket.wasAccepted(), limit));
         }
     }
 

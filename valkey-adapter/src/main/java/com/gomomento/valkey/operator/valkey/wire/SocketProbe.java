@@ -29,13 +29,13 @@ public final class SocketProbe {
      */
     static Optional<Unreachable> knock(Target target, RespSocket socket, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
-        boolean ignored = false;
+        boolean awaitsLogin = false;
         try {
             socket.connect(target.port(), limit);
-            ignored = true;
+            awaitsLogin = true;
             socket.send(List.of(socket.login(InternalUsers.OPERATOR), List.of("PING"), RespSocket.NAME));
             String login = socket.line(end);
-            ignored = false;
+            awaitsLogin = false;
             if (login.startsWith("-")) {
                 return Optional.of(new Unreachable(complaint(login), words(login, target)));
             }
@@ -51,7 +51,7 @@ public final class SocketProbe {
             socket.waitWithoutLimit();
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(failure(e, ignored, limit));
+            return Optional.of(failure(e, awaitsLogin, limit));
         }
     }
 

@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.port.VolumePort;
 import com.gomomento.valkey.operator.kubernetes.cache.FreshCopies;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
@@ -113,10 +114,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
                 writer,
                 observer,
                 secrets,
+                new NamespaceLabels(api),
                 backupViews,
                 new VolumeViews(mirror, watches, volumes, new StorageClasses(api)),
-                new ObjectViews(api, mirror, watches, pace),
-                new FreshCopies(api, mirror, pace));
+                new ObjectViews(api, mirror, watches),
+                new FreshCopies(api, mirror));
         this.adoption = new V06Objects(api, mirror, snapshots::complete, clock);
         this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
@@ -214,13 +216,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     public Optional<SortedMap<String, String>> readConfigMap(String namespace, String name)
             throws KubernetesUnavailableException {
         Answer answer = api.get(ResourceKind.CONFIG_MAP.path(new ObjectName(namespace, name)));
-        if (answer instanceof Answer.Reply reply) {
-            if (reply.successful()) {
-                return Optional.of(reply.body().texts("data"));
-            }
-            if (reply.notFound()) {
-                return Optional.empty();
-            }
+        if (answer.successful()) {
+            return Optional.of(answer.body().texts("data"));
+        }
+        if (answer.notFound()) {
+            return Optional.empty();
         }
         throw new KubernetesUnavailableException(
                 "ConfigMap " + namespace + "/" + name + " can't be read: " + answer.words());

@@ -16,7 +16,6 @@ import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
 import com.gomomento.valkey.operator.kubernetes.cache.Observer;
-import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
@@ -31,40 +30,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Puts together all that a step knows of a cluster: the mirror's objects, and what is read by its name. */
-final class Snapshots {
-
-    private final ApiServer api;
-    private final Mirror mirror;
-    private final OwnedWriter writer;
-    private final Observer observer;
-    private final ReferencedSecrets secrets;
-    private final NamespaceLabels namespaces;
-    private final BackupViews backups;
-    private final VolumeViews volumes;
-    private final ObjectViews objects;
-    private final FreshCopies copies;
-
-    Snapshots(
-            ApiServer api,
-            Mirror mirror,
-            OwnedWriter writer,
-            Observer observer,
-            ReferencedSecrets secrets,
-            BackupViews backups,
-            VolumeViews volumes,
-            ObjectViews objects,
-            FreshCopies copies) {
-        this.objects = objects;
-        this.copies = copies;
-        this.api = api;
-        this.mirror = mirror;
-        this.writer = writer;
-        this.observer = observer;
-        this.secrets = secrets;
-        this.namespaces = new NamespaceLabels(api);
-        this.backups = backups;
-        this.volumes = volumes;
-    }
+record Snapshots(
+        ApiServer api,
+        Mirror mirror,
+        OwnedWriter writer,
+        Observer observer,
+        ReferencedSecrets secrets,
+        NamespaceLabels namespaces,
+        BackupViews backups,
+        VolumeViews volumes,
+        ObjectViews objects,
+        FreshCopies copies) {
 
     Snapshot observe(ClusterKey key) {
         return switch (objects.leftovers(key)) {
@@ -132,7 +108,6 @@ final class Snapshots {
                 && secrets.reread(key)
                 && copies.read(cluster)
                 && Observer.reads(ResourceKind.SECRET, key).stream()
-                        .allMatch(own -> writer.fetch(ResourceKind.SECRET, own) instanceof Answer.Reply reply
-                                && (reply.successful() || reply.notFound()));
+                        .allMatch(own -> writer.fetch(ResourceKind.SECRET, own).conclusive());
     }
 }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Account;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Charge;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets.Purpose;
@@ -110,7 +111,7 @@ public final class Admission {
         }
         if (refusal.isPresent() && (kind == ResourceKind.CLAIM || known.isEmpty())) {
             // Whichever cluster has that name misses the object, also one that is created later.
-            VolumeUsers.clusterOf(object).ifPresent(cluster -> {
+            object.clusterOfVolume().ifPresent(cluster -> {
                 uidOfCluster.apply(cluster).ifPresent(uid -> gaps.ofCluster(namespace, uid, refusal.get()));
                 gaps.ofUnknownCluster(namespace, now, refusal.get());
             });
@@ -158,15 +159,13 @@ public final class Admission {
     /** Returns the UID of the cluster that would miss the object. Of other kinds than members and EndpointSlices, a cluster reads only its own names. */
     private Optional<String> wantedBy(Cached<?> object) {
         if (kind == ResourceKind.CLAIM) {
-            return VolumeUsers.clusterOf(object).flatMap(uidOfCluster);
+            return object.clusterOfVolume().flatMap(uidOfCluster);
         }
         return object.owner()
                 .filter(owner -> switch (kind) {
                     case POD, NODE, MOVER, ENDPOINT_SLICE -> true;
                     case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
-                        Observer.reads(
-                                        kind,
-                                        Mirror.key(new ObjectName(object.name().namespace(), owner.name())))
+                        Observer.reads(kind, new ClusterKey(object.name().namespace(), owner.name()))
                                 .contains(object.name());
                     case CLUSTER, BACKUP, CLAIM, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
                 })
@@ -195,15 +194,18 @@ public final class Admission {
     }
 
     private long copied(Cached<?> object) {
-        return kind == ResourceKind.SECRET
-                ? COPIES * HeapSize.of(object.value())
-                : declaration(object)
-                        .map(cluster -> COPIES * HeapSize.of(cluster)
-                                + cluster.acl().stream()
-                                        .mapToLong(user -> (long) PER_PERMISSION
-                                                * user.permissions().size())
-                                        .sum())
-                        .orElse(0L);
+        if (kind == ResourceKind.SECRET) {
+            return COPIES * HeapSize.of(object.value());
+        }
+        return declaration(object)
+                .map(cluster -> COPIES * HeapSize.of(cluster) + PER_PERMISSION * permissions(cluster))
+                .orElse(0L);
+    }
+
+    private static long permissions(ClusterDeclaration cluster) {
+        return cluster.acl().stream()
+                .mapToLong(user -> user.permissions().size())
+                .sum();
     }
 
     private static Optional<ClusterDeclaration> declaration(Cached<?> object) {

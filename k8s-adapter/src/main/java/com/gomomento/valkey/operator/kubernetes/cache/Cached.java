@@ -1,9 +1,13 @@
 package com.gomomento.valkey.operator.kubernetes.cache;
 
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Leftovers;
+import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
+import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import java.util.Optional;
 
@@ -29,12 +33,11 @@ public record Cached<T>(
     public record Owner(String uid, String name) {}
 
     static <T> Cached<T> of(ResourceKind kind, KubeObject object, T value, Optional<String> incomplete) {
-        Optional<Owner> owner = owner(object);
         return new Cached<>(
                 object.objectName(),
                 object.uid(),
                 object.resourceVersion(),
-                owner,
+                owner(object),
                 value,
                 incomplete,
                 CommonFields.of(kind, object));
@@ -54,12 +57,31 @@ public record Cached<T>(
     public static Optional<Owner> owner(KubeObject object) {
         return object.metadata().objects("ownerReferences").stream()
                 .filter(reference -> reference.flag("controller"))
-                .filter(reference -> reference.text("kind").equals(Optional.of(ValkeyKind.CLUSTER.kind())))
+                .filter(reference -> reference.hasText("kind", ValkeyKind.CLUSTER.kind()))
                 .filter(reference -> reference.text("apiVersion").orElse("").startsWith(ValkeyKind.GROUP + "/"))
                 .map(reference -> new Owner(
                         reference.text("uid").orElse(""), reference.text("name").orElse("")))
                 .filter(owner -> !owner.name().isBlank())
                 .findFirst();
+    }
+
+    /** True if the ValkeyCluster with this UID controls {@code object}. */
+    public static boolean isOwnedBy(KubeObject object, String clusterUid) {
+        return owner(object).filter(owner -> owner.uid().equals(clusterUid)).isPresent();
+    }
+
+    /**
+     * Returns the cluster that is named in the labels of a claim, or of a server's pod that has a claim. The cluster's name decides and not
+     * its UID, because volumes outlive their cluster.
+     */
+    public Optional<ObjectName> clusterOfVolume() {
+        Optional<String> cluster = switch (value) {
+            case VolumeClaimManifests.Seen claim -> claim.cluster();
+            case Decoded.Usable<?>(PodView pod) ->
+                pod.details().volume().map(_ -> pod.labels().getOrDefault(Markers.INSTANCE, ""));
+            default -> Optional.empty();
+        };
+        return cluster.filter(text -> !text.isBlank()).map(text -> new ObjectName(name.namespace(), text));
     }
 
     public boolean ownedBy(String clusterUid) {

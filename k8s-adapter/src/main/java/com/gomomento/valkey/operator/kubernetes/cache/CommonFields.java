@@ -24,14 +24,14 @@ public record CommonFields(
 
     /** Returns it; empty for most objects, which then take no memory for it. */
     static Optional<CommonFields> of(ResourceKind kind, KubeObject object) {
-        KubeObject metadata = object.metadata();
         if (kind == ResourceKind.CLUSTER) {
-            return Optional.of(new CommonFields(
-                    Marks.NONE, Optional.empty(), Optional.empty(), Optional.of(Leftovers.createdAt(metadata))));
+            Instant createdAt = Leftovers.createdAt(object.metadata());
+            return Optional.of(
+                    new CommonFields(Marks.NONE, Optional.empty(), Optional.empty(), Optional.of(createdAt)));
         }
         return NewObjectMetadata.kind(kind)
                 .map(known -> new CommonFields(
-                        Marks.of(known, new Metadata(metadata.texts("labels"), metadata.texts("annotations"))),
+                        Marks.of(known, new Metadata(object.labels(), object.annotations())),
                         Leftovers.note(object),
                         Leftovers.read(known, object, key -> Observer.reads(kind, key)),
                         Optional.empty()))

@@ -4,64 +4,44 @@ import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
-import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
-import com.gomomento.valkey.operator.kubernetes.http.Lists;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Lists a cluster's claims and ValkeyBackups past the watches. A watch may be late, and its silence must not pass for a loss of data. */
-public final class FreshCopies {
-
-    private final ApiServer api;
-    private final Mirror mirror;
-    private final CallTimeouts pace;
-
-    public FreshCopies(ApiServer api, Mirror mirror, CallTimeouts pace) {
-        this.api = api;
-        this.mirror = mirror;
-        this.pace = pace;
-    }
+public record FreshCopies(ApiServer api, Mirror mirror) {
 
     /** Stores all from which a lost shard of this cluster could come back. Returns false if the mirror may still lack something. */
     public boolean read(ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
-        List<DeclarationDetails> asked = SpecInForce.eitherOf(
-                        cluster,
-                        mirror.clusters
-                                .get(ObjectName.of(key))
-                                .flatMap(seen -> seen.value().status()))
-                .toList();
+        Optional<ClusterStatus> status = mirror.clusters
+                .get(ObjectName.of(key))
+                .flatMap(seen -> seen.value().status());
+        List<DeclarationDetails> asked = SpecInForce.eitherOf(cluster, status).toList();
         boolean restores = asked.stream()
                 .flatMap(details -> details.backup().stream())
                 .anyMatch(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE);
-        String claims = ResourceKind.CLAIM.path(key.namespace()) + "?labelSelector="
-                + URLEncoder.encode(
-                        ResourceKind.CLAIM.labelSelector().orElseThrow() + "," + Markers.INSTANCE + "=" + key.name(),
-                        StandardCharsets.UTF_8);
-        return (asked.stream().allMatch(details -> details.storage().isEmpty())
-                        || list(mirror.claims, claims, _ -> true))
-                && (!restores
-                        || list(
-                                mirror.backups,
-                                mirror.backups.pathIn(key.namespace()),
-                                backup -> backup.at("spec").text("clusterRef").equals(Optional.of(key.name()))));
+        boolean hasVolumes =
+                asked.stream().anyMatch(details -> details.storage().isPresent());
+        String selector = ResourceKind.CLAIM.labelSelector().orElseThrow() + "," + Markers.INSTANCE + "=" + key.name();
+        Predicate<KubeObject> ofCluster = backup -> backup.at("spec").hasText("clusterRef", key.name());
+        return (!hasVolumes || list(mirror.claims, ResourceKind.CLAIM.path(key.namespace(), selector), _ -> true))
+                && (!restores || list(mirror.backups, mirror.backups.pathIn(key.namespace()), ofCluster));
     }
 
     private boolean list(KindCache<?> cache, String path, Predicate<KubeObject> wanted) {
         List<ObjectName> leftOut = new ArrayList<>();
         try {
-            new Lists(api, cache.intake(), pace.call()).read(path, object -> {
+            api.lists().read(path, object -> {
                 if (wanted.test(object)) {
                     cache.seen(object, System.nanoTime());
                     if (cache.get(object.objectName()).isEmpty()) {

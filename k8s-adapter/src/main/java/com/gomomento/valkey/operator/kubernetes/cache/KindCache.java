@@ -175,9 +175,9 @@ public final class KindCache<T> {
     public Optional<String> whyUnread(ApiServer api, ObjectName name) {
         Optional<String> known = get(name).map(Cached::uid);
         Answer answer = api.get(kind.path(name), intake);
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            seen(reply.body(), System.nanoTime());
-        } else if (answer instanceof Answer.Reply reply && reply.notFound()) {
+        if (answer.successful()) {
+            seen(answer.body(), System.nanoTime());
+        } else if (answer.notFound()) {
             known.ifPresent(uid -> knownGone(name, uid, System.nanoTime()));
         } else {
             return Optional.of(answer.words());

@@ -18,14 +18,12 @@ public final class KnownCredentials {
     private final Map<ClusterKey, Known> known = new ConcurrentHashMap<>();
 
     void remember(ClusterKey cluster, String uid, Credentials credentials) {
-        known.compute(
-                cluster,
-                (_, before) -> before != null
-                                && before.clusterUid().equals(uid)
-                                && (credentials.rotation().isEmpty()
-                                        || before.credentials().rotation().equals(credentials.rotation()))
-                        ? before
-                        : new Known(uid, credentials));
+        known.merge(cluster, new Known(uid, credentials), (before, now) -> {
+            String rotation = credentials.rotation();
+            boolean rotated =
+                    !rotation.isEmpty() && !before.credentials().rotation().equals(rotation);
+            return rotated || !before.clusterUid().equals(uid) ? now : before;
+        });
     }
 
     void forget(ClusterKey cluster) {

@@ -53,12 +53,10 @@ final class LatePods {
 
     /** Returns false if the API server does not say whether the pod exists. */
     private boolean read(ObjectName name, String uid) {
-        if (!(api.get(ResourceKind.POD.path(name)) instanceof Answer.Reply reply)) {
-            return false;
+        Answer answer = api.get(ResourceKind.POD.path(name));
+        if (answer.successful() && answer.body().uid().equals(uid)) {
+            mirror.pods.seen(answer.body(), System.nanoTime());
         }
-        if (reply.successful() && reply.body().uid().equals(uid)) {
-            mirror.pods.seen(reply.body(), System.nanoTime());
-        }
-        return reply.successful() || reply.notFound();
+        return answer.conclusive();
     }
 }

@@ -56,12 +56,11 @@ public final class LateReferences {
             for (Reference reference : References.missing(cluster, catalog)) {
                 if (asked.add(reference) && !(invalid && missing.contains(reference))) {
                     Answer answer = read(reference);
-                    boolean there = answer instanceof Answer.Reply reply && reply.successful();
-                    if (!there && !missing.contains(reference)) {
+                    if (!answer.successful() && !missing.contains(reference)) {
                         return new Decoded.Unusable<>(kind(reference.kind()).kind() + " " + reference.name()
                                 + " could not be read: " + answer.words());
                     }
-                    found |= there;
+                    found |= answer.successful();
                 }
                 if (missing.contains(reference) && ++absent == MOST_MISSING) {
                     break;
@@ -75,10 +74,10 @@ public final class LateReferences {
     private Answer read(Reference reference) {
         ResourceKind kind = kind(reference.kind());
         Answer answer = api.get(kind.path(new ObjectName("", reference.name())));
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            mirror.of(kind).seen(reply.body(), System.nanoTime());
+        if (answer.successful()) {
+            mirror.of(kind).seen(answer.body(), System.nanoTime());
             missing.remove(reference);
-        } else if (answer instanceof Answer.Reply reply && reply.notFound()) {
+        } else if (answer.notFound()) {
             if (missing.size() >= MOST_REMEMBERED) {
                 missing.clear();
             }

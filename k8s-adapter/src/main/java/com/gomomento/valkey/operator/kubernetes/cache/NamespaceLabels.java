@@ -16,7 +16,6 @@ public final class NamespaceLabels {
 
     private static final Duration FRESH = Duration.ofSeconds(10);
     private static final Duration UNUSED = Duration.ofMinutes(10);
-    private static final int FORBIDDEN = 403;
 
     /** {@code labels} is empty if the operator may not read them. */
     private record Known(Optional<Map<String, String>> labels, long askedAt) {}
@@ -49,12 +48,12 @@ public final class NamespaceLabels {
     public Decoded<Optional<Map<String, String>>> read(String namespace) {
         long asked = System.nanoTime();
         Answer answer = api.get("/api/v1/namespaces/" + namespace);
-        if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.code() == FORBIDDEN))) {
+        if (!answer.successful() && !answer.forbidden()) {
             return new Decoded.Unusable<>("Namespace " + namespace + " could not be read: " + answer.words());
         }
-        Optional<Map<String, String>> labels = Optional.of(reply.body())
-                .filter(body -> reply.successful() && !body.leftOut().contains("metadata.labels"))
-                .map(body -> Map.copyOf(body.metadata().texts("labels")));
+        Optional<Map<String, String>> labels = Optional.of(answer.body())
+                .filter(body -> answer.successful() && !body.leftOut().contains("metadata.labels"))
+                .map(body -> Map.copyOf(body.labels()));
         known.merge(namespace, new Known(labels, asked), (old, read) -> old.askedAt() - asked > 0 ? old : read);
         return new Decoded.Usable<>(labels);
     }

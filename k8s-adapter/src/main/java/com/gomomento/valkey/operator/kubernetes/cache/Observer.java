@@ -25,6 +25,9 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries.BudgetSeen;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries.ConfigMapSeen;
+import com.gomomento.valkey.operator.kubernetes.objects.MirrorEntries.SecretSeen;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
@@ -63,65 +66,52 @@ public final class Observer {
 
     public Snapshot observe(ClusterKey key) {
         Optional<Cached<MirrorEntries.ClusterSeen>> cluster = mirror.clusters.get(ObjectName.of(key));
-        return cluster.<Snapshot>map(found -> switch (found.value().declaration()) {
-                    case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration) ->
-                        present(declaration, found);
-                    case Decoded.Unusable<ClusterDeclaration>(String sentence) -> new Undecodable(sentence);
-                })
-                .orElseGet(() -> {
-                    known.forget(key);
-                    return new Gone();
-                });
+        if (cluster.isEmpty()) {
+            known.forget(key);
+            return new Gone();
+        }
+        return switch (cluster.get().value().declaration()) {
+            case Decoded.Usable<ClusterDeclaration>(ClusterDeclaration declaration) ->
+                present(declaration, cluster.get());
+            case Decoded.Unusable<ClusterDeclaration>(String sentence) -> new Undecodable(sentence);
+        };
     }
 
     private Snapshot present(ClusterDeclaration declaration, Cached<MirrorEntries.ClusterSeen> cluster) {
+        ClusterKey key = declaration.key();
         String uid = declaration.uid();
         MirrorEntries.ClusterSeen seen = cluster.value();
         try {
             refuse(cluster.incomplete());
             refuse(mirror.gap(declaration));
-            reads(ResourceKind.SECRET, declaration.key())
-                    .forEach(name -> refuse(mirror.secrets
-                            .get(name)
-                            .filter(secret -> secret.ownedBy(uid))
-                            .flatMap(Cached::incomplete)));
+            for (ObjectName name : reads(ResourceKind.SECRET, key)) {
+                refuse(mirror.secrets
+                        .get(name)
+                        .filter(secret -> secret.ownedBy(uid))
+                        .flatMap(Cached::incomplete));
+            }
             Optional<Credentials> stored = credentials(mirror, declaration);
-            stored.ifPresent(credentials -> known.remember(declaration.key(), uid, credentials));
+            stored.ifPresent(credentials -> known.remember(key, uid, credentials));
             // ValkeyNodes are read first, so that a pod which one of them names is not missed.
             SortedMap<NodeName, NodeRecord> records = members(mirror.nodes, declaration);
-            latePods.fetch(declaration.key().namespace(), records.values());
+            latePods.fetch(key.namespace(), records.values());
             SortedMap<NodeName, PodView> pods = members(mirror.pods, declaration);
+            boolean serviceUpToDate = own(mirror.services, Names.service(key), uid, Optional::of)
+                    .filter(service -> service.upToDate() && service.namesUnready() == seen.servesUnready())
+                    .isPresent();
             KubernetesView view = new KubernetesView(
                             records,
                             pods,
-                            own(
-                                            mirror.services,
-                                            Names.service(declaration.key()),
-                                            uid,
-                                            service -> Optional.of(service.upToDate()
-                                                    && service.namesUnready() == seen.servesUnready()))
-                                    .orElse(false),
-                            own(
-                                    mirror.configMaps,
-                                    Names.serverConfig(declaration.key()),
-                                    uid,
-                                    MirrorEntries.ConfigMapSeen::serverConfig),
+                            serviceUpToDate,
+                            own(mirror.configMaps, Names.serverConfig(key), uid, ConfigMapSeen::serverConfig),
                             credentialsInUse(mirror, known, declaration),
                             stored.isPresent(),
                             accessFile(mirror, declaration),
-                            own(mirror.budgets, Names.disruptionBudget(declaration.key()), uid, Optional::of)
-                                    .map(MirrorEntries.BudgetSeen::minAvailable)
+                            own(mirror.budgets, Names.disruptionBudget(key), uid, Optional::of)
+                                    .map(BudgetSeen::minAvailable)
                                     .orElse(OptionalInt.empty()),
-                            own(
-                                    mirror.secrets,
-                                    Names.rotation(declaration.key()),
-                                    uid,
-                                    MirrorEntries.SecretSeen::rotation),
-                            own(
-                                    mirror.secrets,
-                                    Names.certificates(declaration.key()),
-                                    uid,
-                                    MirrorEntries.SecretSeen::certificates),
+                            own(mirror.secrets, Names.rotation(key), uid, SecretSeen::rotation),
+                            own(mirror.secrets, Names.certificates(key), uid, SecretSeen::certificates),
                             new Surroundings(
                                     mirror.machines(),
                                     otherBudgets(declaration, pods.values()),
@@ -195,13 +185,12 @@ public final class Observer {
             Mirror mirror, KnownCredentials known, ClusterDeclaration owner) {
         return credentials(mirror, owner)
                 .or(() -> known.of(owner.key(), owner.uid()))
-                .or(() -> own(
-                        mirror.secrets, Names.access(owner.key()), owner.uid(), MirrorEntries.SecretSeen::credentials));
+                .or(() -> own(mirror.secrets, Names.access(owner.key()), owner.uid(), SecretSeen::credentials));
     }
 
     /** The internal users' passwords in the {@code -internal} Secret. */
     public static Optional<Credentials> credentials(Mirror mirror, ClusterDeclaration owner) {
-        return own(mirror.secrets, Names.credentials(owner.key()), owner.uid(), MirrorEntries.SecretSeen::credentials);
+        return own(mirror.secrets, Names.credentials(owner.key()), owner.uid(), SecretSeen::credentials);
     }
 
     /**
@@ -212,13 +201,13 @@ public final class Observer {
         Optional<Credentials> passwords = credentials(mirror, owner);
         // A rotation rewrites the files anyway. The history of the users' passwords must not be hidden until then.
         Optional<Credentials> previous = own(
-                        mirror.secrets, Names.rotation(owner.key()), owner.uid(), MirrorEntries.SecretSeen::rotation)
+                        mirror.secrets, Names.rotation(owner.key()), owner.uid(), SecretSeen::rotation)
                 .map(Rotation::previous);
         return own(mirror.secrets, Names.access(owner.key()), owner.uid(), Optional::of)
                 .filter(secret -> passwords.isEmpty()
                         || secret.credentials().equals(passwords)
                         || (previous.isPresent() && secret.credentials().equals(previous)))
-                .flatMap(MirrorEntries.SecretSeen::aclFile);
+                .flatMap(SecretSeen::aclFile);
     }
 
     private static <T> SortedMap<NodeName, T> members(KindCache<Decoded<T>> cache, ClusterDeclaration cluster) {

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -46,11 +45,8 @@ public final class StorageClasses {
     }
 
     private boolean read(String name, boolean otherwise) {
-        boolean retains = otherwise;
-        if (api.get("/apis/storage.k8s.io/v1/storageclasses/" + name) instanceof Answer.Reply reply
-                && (reply.successful() || reply.notFound())) {
-            retains = reply.body().text("reclaimPolicy").equals(Optional.of("Retain"));
-        }
+        Answer answer = api.get("/apis/storage.k8s.io/v1/storageclasses/" + name);
+        boolean retains = answer.conclusive() ? answer.body().hasText("reclaimPolicy", "Retain") : otherwise;
         known.put(name, new Known(retains, System.nanoTime()));
         return retains;
     }

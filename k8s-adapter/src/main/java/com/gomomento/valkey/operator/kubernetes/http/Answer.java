@@ -1,5 +1,10 @@
 package com.gomomento.valkey.operator.kubernetes.http;
 
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_GONE;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
 import com.gomomento.valkey.operator.core.port.ActionResult;
 
 /** The outcome of one call to the API server. */
@@ -8,43 +13,12 @@ public sealed interface Answer {
     /** The API server answered, with success or with an error. */
     record Reply(int code, KubeObject body) implements Answer {
 
-        private static final int CONFLICT = 409;
-        private static final int NOT_FOUND = 404;
-        private static final int GONE = 410;
-
         /** An error may quote a whole object, and it is remembered for each action that was refused. */
         private static final int LONGEST_MESSAGE = 2048;
 
-        public boolean successful() {
-            return code >= 200 && code < 300;
-        }
-
-        boolean created() {
-            return code == 201;
-        }
-
-        /**
-         * True if this one object does not exist. False if the whole kind is unknown, for instance while its CRD is
-         * being replaced: such a 404 names no object.
-         */
-        public boolean notFound() {
-            return code == NOT_FOUND && body.at("details").text("name").isPresent();
-        }
-
         /** True if the API server no longer has the {@code resourceVersion} to watch from (410). */
         public boolean expired() {
-            return code == GONE;
-        }
-
-        public boolean alreadyExists() {
-            return code == CONFLICT && reason().equals("AlreadyExists");
-        }
-
-        /**
-         * True if a precondition failed: the UID, the {@code resourceVersion}, or a field that another manager owns.
-         */
-        public boolean conflict() {
-            return code == CONFLICT && !reason().equals("AlreadyExists");
+            return code == HTTP_GONE;
         }
 
         public String reason() {
@@ -64,6 +38,46 @@ public sealed interface Answer {
 
     /** The request was never sent, so nothing has changed. */
     record NotSent(String reason) implements Answer {}
+
+    /** The HTTP status; 0 without a reply. */
+    default int code() {
+        return 0;
+    }
+
+    /** The body of the reply; an empty object without a reply. */
+    default KubeObject body() {
+        return KubeObject.EMPTY;
+    }
+
+    default boolean successful() {
+        return code() >= 200 && code() < 300;
+    }
+
+    default boolean forbidden() {
+        return code() == HTTP_FORBIDDEN;
+    }
+
+    /**
+     * True if this one object does not exist. False if the whole kind is unknown, for instance while its CRD is
+     * being replaced: such a 404 names no object.
+     */
+    default boolean notFound() {
+        return code() == HTTP_NOT_FOUND && body().at("details").text("name").isPresent();
+    }
+
+    /** True if the API server has returned the object, or has said that it does not exist. */
+    default boolean conclusive() {
+        return successful() || notFound();
+    }
+
+    default boolean alreadyExists() {
+        return code() == HTTP_CONFLICT && body().hasText("reason", "AlreadyExists");
+    }
+
+    /** True if a precondition failed: the UID, the {@code resourceVersion}, or a field that another manager owns. */
+    default boolean conflict() {
+        return code() == HTTP_CONFLICT && !alreadyExists();
+    }
 
     /** The API server's error text, or the reason why there is no answer. */
     default String words() {

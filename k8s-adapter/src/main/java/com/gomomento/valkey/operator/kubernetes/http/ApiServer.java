@@ -12,7 +12,6 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +99,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Creates an object. */
     public Answer post(String path, Map<String, ?> body) {
-        return call(withBody("POST", "application/json", body), path);
+        return call(withBody("POST", JSON, body), path);
     }
 
     /**
@@ -108,8 +107,7 @@ public final class ApiServer implements AutoCloseable {
      * waiting, because the reason for the deletion may no longer hold.
      */
     public Answer delete(String path, Map<String, ?> body) {
-        return call(
-                withBody("DELETE", "application/json", body), path, deadline.plusSeconds(1), DecodeLimits.USUAL, JSON);
+        return call(withBody("DELETE", JSON, body), path, deadline.plusSeconds(1), DecodeLimits.USUAL, JSON);
     }
 
     /** Changes only the fields in {@code body}: a JSON merge patch (RFC 7386). */
@@ -149,7 +147,7 @@ public final class ApiServer implements AutoCloseable {
             throws InterruptedException, WatchFailure {
         WatchStream stream = new WatchStream();
         HttpRequest request = builder.uri(address(path))
-                .header("Accept", "application/json")
+                .header("Accept", JSON)
                 // Limits the time until the answer begins. Without it, a connection that nobody waits for is never
                 // closed.
                 .timeout(patience.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS)
@@ -186,8 +184,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private HttpRequest.Builder withBody(String method, String contentType, Map<String, ?> body) {
-        return http.newHttpRequestBuilder()
-                .method(method, contentType, new String(Json.write(body), StandardCharsets.UTF_8));
+        return http.newHttpRequestBuilder().method(method, contentType, Json.text(body));
     }
 
     private Answer call(HttpRequest.Builder builder, String path) {
@@ -264,7 +261,7 @@ public final class ApiServer implements AutoCloseable {
         try (answer) {
             return JsonReader.object(answer.bytes(System.nanoTime() + deadline.toNanos()), DecodeLimits.USUAL);
         } catch (IOException e) {
-            return new KubeObject(Map.of());
+            return KubeObject.EMPTY;
         }
     }
 
@@ -282,7 +279,7 @@ public final class ApiServer implements AutoCloseable {
             return code < 500
                     ? new Answer.Silence(
                             "HTTP " + code + " came without JSON, so perhaps from a proxy and not from the API server")
-                    : new Answer.Reply(code, new KubeObject(Map.of()));
+                    : new Answer.Reply(code, KubeObject.EMPTY);
         }
     }
 

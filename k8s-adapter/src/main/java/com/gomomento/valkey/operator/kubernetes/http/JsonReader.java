@@ -64,8 +64,8 @@ public final class JsonReader implements AutoCloseable {
         }
     }
 
-    private interface Reading<T> {
-        T from(JsonReader reader) throws IOException;
+    private interface Reading {
+        KubeObject from(JsonReader reader) throws IOException;
     }
 
     private JsonReader(InputStream json, DecodeLimits intake) throws IOException {
@@ -89,7 +89,7 @@ public final class JsonReader implements AutoCloseable {
         return read(json, intake, "the answer is incomplete or not a JSON list", reader -> reader.envelope(items));
     }
 
-    private static <T> T read(InputStream json, DecodeLimits intake, String otherwise, Reading<T> reading)
+    private static KubeObject read(InputStream json, DecodeLimits intake, String otherwise, Reading reading)
             throws IOException {
         try (JsonReader reader = new JsonReader(json, intake)) {
             if (reader.parser.nextToken() != JsonToken.START_OBJECT) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.http;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
  * has already checked built-in kinds against their schema.
  */
 public record KubeObject(Map<String, Object> fields) {
+
+    public static final KubeObject EMPTY = new KubeObject(Map.of());
 
     /** The key under which {@link JsonReader} notes {@link #leftOut}. No field of Kubernetes has such a name. */
     static final String LEFT_OUT = "#leftOut";
@@ -65,6 +68,15 @@ public record KubeObject(Map<String, Object> fields) {
 
     public Optional<String> text(String name) {
         return fields.get(name) instanceof String text && !text.isEmpty() ? Optional.of(text) : Optional.empty();
+    }
+
+    public boolean hasText(String name, String value) {
+        return text(name).filter(value::equals).isPresent();
+    }
+
+    /** The time in {@code name}. Another text there throws a {@code DateTimeException}. */
+    public Optional<Instant> time(String name) {
+        return text(name).map(Instant::parse);
     }
 
     public Optional<Long> number(String name) {
@@ -123,6 +135,16 @@ public record KubeObject(Map<String, Object> fields) {
 
     public KubeObject metadata() {
         return at("metadata");
+    }
+
+    /** Returns a copy of the labels. */
+    public SortedMap<String, String> labels() {
+        return metadata().texts("labels");
+    }
+
+    /** Returns a copy of the annotations. */
+    public SortedMap<String, String> annotations() {
+        return metadata().texts("annotations");
     }
 
     private static boolean matches(Object actual, Object wanted) {

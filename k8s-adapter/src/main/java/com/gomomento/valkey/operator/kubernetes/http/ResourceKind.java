@@ -2,6 +2,8 @@ package com.gomomento.valkey.operator.kubernetes.http;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The kinds that the operator watches and writes, with their API paths. */
@@ -86,6 +88,11 @@ public enum ResourceKind {
     /** The path of the objects in one namespace. New objects are posted there. */
     public String path(String namespace) {
         return namespaced ? root() + "/namespaces/" + namespace + "/" + plural : path();
+    }
+
+    /** The path of the objects in one namespace that match a label selector. */
+    public String path(String namespace, String selector) {
+        return path(namespace) + "?labelSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
     }
 
     /** The path of one object. */

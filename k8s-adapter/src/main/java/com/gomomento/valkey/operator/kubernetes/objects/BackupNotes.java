@@ -35,7 +35,7 @@ public final class BackupNotes {
         status.values().removeIf(Objects::isNull);
         Map<String, Object> note =
                 Map.of("name", backup.name(), "uid", backup.note().original().orElse(backup.uid()), "status", status);
-        return Map.of(ANNOTATION, new String(Json.write(note), StandardCharsets.UTF_8));
+        return Map.of(ANNOTATION, Json.text(note));
     }
 
     /** Reads a ValkeyBackup. If it has no status, the one in its annotation counts. */

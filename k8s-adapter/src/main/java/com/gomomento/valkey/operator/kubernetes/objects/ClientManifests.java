@@ -63,7 +63,7 @@ public final class ClientManifests {
             case ClientObject.Service service -> {
                 content.put("spec", spec(service));
                 if (before.orElse(null) instanceof ClientObject.Service old) {
-                    annotations(old).keySet().forEach(name -> remove(annotations, name));
+                    annotations(old).keySet().forEach(name -> annotations.put(name, null));
                 }
                 annotations.putAll(annotations(service));
             }
@@ -76,7 +76,7 @@ public final class ClientManifests {
             case ClientObject.Connection(SortedMap<String, String> wanted) -> {
                 Map<String, Object> data = new TreeMap<>();
                 if (before.orElse(null) instanceof ClientObject.Connection(SortedMap<String, String> old)) {
-                    old.keySet().forEach(key -> remove(data, key));
+                    old.keySet().forEach(key -> data.put(key, null));
                 }
                 data.putAll(wanted);
                 content.put("data", data);
@@ -84,12 +84,7 @@ public final class ClientManifests {
         }
         Map<String, Object> manifest =
                 OwnedObjects.object(kind(object), owner, Names.forClients(owner.key(), object.suffix()), content);
-        OwnedObjects.metadata(OwnedObjects.withLabels(manifest, labels)).put("annotations", annotations);
-        return manifest;
-    }
-
-    private static void remove(Map<String, Object> patch, String field) {
-        patch.put(field, Optional.empty().orElse(null));
+        return OwnedObjects.withMarks(manifest, labels, annotations);
     }
 
     private static Map<String, String> annotations(ClientObject.Service service) {
@@ -106,28 +101,17 @@ public final class ClientManifests {
     private static Map<String, Object> spec(ClientObject.Service service) {
         List<Map<String, Object>> ports = new ArrayList<>();
         service.ports().entrySet().stream().sorted(Map.Entry.comparingByValue()).forEach(named -> {
-            Map<String, Object> port = new TreeMap<>(Map.of(
-                    "name",
-                    named.getKey(),
-                    "port",
-                    named.getValue(),
-                    "targetPort",
-                    ServerConfig.CLIENT_PORT,
-                    "protocol",
-                    "TCP"));
+            Map<String, Object> port = OwnedObjects.port(named.getKey(), named.getValue(), ServerConfig.CLIENT_PORT);
             if (announcesNodePorts(service.name(), service.options().type())) {
                 port.put("nodePort", named.getValue());
             }
             ports.add(port);
         });
-        Map<String, Object> spec = new TreeMap<>(Map.of(
-                "type",
-                service.options().type().word(),
-                "ports",
-                ports,
-                "loadBalancerSourceRanges",
-                service.options().sourceRanges()));
-        remove(spec, "selector");
+        Map<String, Object> spec = new TreeMap<>();
+        spec.put("type", service.options().type().word());
+        spec.put("ports", ports);
+        spec.put("loadBalancerSourceRanges", service.options().sourceRanges());
+        spec.put("selector", null);
         return spec;
     }
 
@@ -142,23 +126,12 @@ public final class ClientManifests {
                 .findFirst()
                 .ifPresent(ip -> fields.put("addressType", ip.contains(":") ? "IPv6" : "IPv4"));
         fields.put("ports", List.of(Map.of("name", slice.port(), "port", ServerConfig.CLIENT_PORT, "protocol", "TCP")));
-        fields.put(
-                "endpoints",
-                slice.pods().entrySet().stream()
-                        .map(pod -> Map.of(
-                                "addresses",
-                                List.of(pod.getValue()),
-                                "conditions",
-                                Map.of("ready", true),
-                                "targetRef",
-                                Map.of(
-                                        "kind",
-                                        "Pod",
-                                        "namespace",
-                                        cluster.namespace(),
-                                        "name",
-                                        pod.getKey().value())))
-                        .toList());
+        List<Map<String, Object>> endpoints = new ArrayList<>();
+        slice.pods().forEach((pod, ip) -> {
+            Map<String, String> ref = Map.of("kind", "Pod", "namespace", cluster.namespace(), "name", pod.value());
+            endpoints.add(Map.of("addresses", List.of(ip), "conditions", Map.of("ready", true), "targetRef", ref));
+        });
+        fields.put("endpoints", endpoints);
         return fields;
     }
 
@@ -172,38 +145,34 @@ public final class ClientManifests {
     /** Reads a Service; empty if it is none of those for clients. */
     static Optional<Read> service(KubeObject object) {
         return serviceName(object, (name, suffix) -> suffix.equals(name.suffix()))
-                .map(name -> {
-                    KubeObject spec = object.at("spec");
-                    SortedMap<String, String> annotations = object.metadata().texts("annotations");
-                    String announced = annotations.getOrDefault(ANNOUNCED, "");
-                    annotations
-                            .keySet()
-                            .retainAll(List.of(annotations
-                                    .getOrDefault(OWN_ANNOTATIONS, "")
-                                    .split(",", -1)));
-                    Optional<ServiceOptions.Type> type = Stream.of(ServiceOptions.Type.values())
-                            .filter(known -> spec.text("type").equals(Optional.of(known.word())))
-                            .findFirst();
-                    SortedMap<String, Integer> ports = new TreeMap<>();
-                    spec.objects("ports")
-                            .forEach(port -> ports.put(
-                                    port.text("name").orElse(""),
-                                    port.number("port").orElse(0L).intValue()));
-                    boolean intact = type.isPresent()
-                            && spec.at("selector").isEmpty()
-                            && (!announcesNodePorts(name, type.get())
-                                    || spec.objects("ports").stream()
-                                            .allMatch(port ->
-                                                    port.number("nodePort").equals(port.number("port"))));
-                    ServiceOptions options = new ServiceOptions(
-                            type.orElse(ServiceOptions.Type.CLUSTER_IP),
-                            annotations,
-                            spec.words("loadBalancerSourceRanges"));
-                    Optional<String> address = object.at("status", "loadBalancer").objects("ingress").stream()
-                            .flatMap(ingress -> ingress.text("hostname").or(() -> ingress.text("ip")).stream())
-                            .findFirst();
-                    return new Read(new ClientObject.Service(name, options, ports, announced), intact, address);
-                });
+                .map(name -> service(object, name));
+    }
+
+    private static Read service(KubeObject object, ServiceName name) {
+        KubeObject spec = object.at("spec");
+        SortedMap<String, String> annotations = object.annotations();
+        String announced = annotations.getOrDefault(ANNOUNCED, "");
+        String ownAnnotations = annotations.getOrDefault(OWN_ANNOTATIONS, "");
+        annotations.keySet().retainAll(List.of(ownAnnotations.split(",", -1)));
+        Optional<ServiceOptions.Type> type = Stream.of(ServiceOptions.Type.values())
+                .filter(known -> spec.hasText("type", known.word()))
+                .findFirst();
+        SortedMap<String, Integer> ports = new TreeMap<>();
+        boolean nodePortsMatch = true;
+        for (KubeObject port : spec.objects("ports")) {
+            Optional<Long> number = port.number("port");
+            ports.put(port.text("name").orElse(""), number.orElse(0L).intValue());
+            nodePortsMatch &= port.number("nodePort").equals(number);
+        }
+        boolean intact = type.isPresent()
+                && spec.at("selector").isEmpty()
+                && (nodePortsMatch || !announcesNodePorts(name, type.get()));
+        ServiceOptions options = new ServiceOptions(
+                type.orElse(ServiceOptions.Type.CLUSTER_IP), annotations, spec.words("loadBalancerSourceRanges"));
+        Optional<String> address = object.at("status", "loadBalancer").objects("ingress").stream()
+                .flatMap(ingress -> ingress.text("hostname").or(() -> ingress.text("ip")).stream())
+                .findFirst();
+        return new Read(new ClientObject.Service(name, options, ports, announced), intact, address);
     }
 
     /** Reads an EndpointSlice; empty if it has none of the operator's names. */
@@ -211,34 +180,29 @@ public final class ClientManifests {
         return serviceName(
                         object,
                         (name, suffix) -> suffix.equals(name.suffix()) || suffix.startsWith(name.suffix() + "-"))
-                .map(name -> {
-                    String rest = suffix(object).substring(name.suffix().length());
-                    String port = rest.isEmpty() ? ClientObject.Service.CLIENT_PORT : rest.substring(1);
-                    SortedMap<NodeName, String> pods = new TreeMap<>();
-                    object.objects("endpoints")
-                            .forEach(endpoint -> endpoint.at("targetRef")
-                                    .text("name")
-                                    .filter(POD_NAME.asMatchPredicate())
-                                    .filter(_ -> endpoint.at("conditions").flag("ready")
-                                            && endpoint.words("addresses").size() == 1)
-                                    .ifPresent(pod -> pods.put(
-                                            new NodeName(pod),
-                                            endpoint.words("addresses").getFirst())));
-                    Optional<Term> term = object.metadata()
-                            .at("annotations")
-                            .text(TERM)
-                            .map(TERM_FORM::matcher)
-                            .filter(Matcher::matches)
-                            .map(found -> new Term(Long.parseLong(found.group(1)), new NodeId(found.group(2))));
-                    boolean intact = pods.size() == object.objects("endpoints").size()
-                            && object.has(
-                                    Map.of("ports", List.of(Map.of("name", port, "port", ServerConfig.CLIENT_PORT))))
-                            && object.metadata()
-                                    .at("labels")
-                                    .text(SERVICE_NAME)
-                                    .equals(Optional.of(ownerName(object) + "-" + name.suffix()));
-                    return new Read(new ClientObject.EndpointSlice(name, port, pods, term), intact, Optional.empty());
-                });
+                .map(name -> slice(object, name));
+    }
+
+    private static Read slice(KubeObject object, ServiceName name) {
+        String rest = suffix(object).substring(name.suffix().length());
+        String port = rest.isEmpty() ? ClientObject.Service.CLIENT_PORT : rest.substring(1);
+        SortedMap<NodeName, String> pods = new TreeMap<>();
+        for (KubeObject endpoint : object.objects("endpoints")) {
+            Optional<String> pod = endpoint.at("targetRef").text("name").filter(POD_NAME.asMatchPredicate());
+            List<String> addresses = endpoint.words("addresses");
+            if (pod.isPresent() && endpoint.at("conditions").flag("ready") && addresses.size() == 1) {
+                pods.put(new NodeName(pod.get()), addresses.getFirst());
+            }
+        }
+        Optional<Term> term = object.at("metadata", "annotations")
+                .text(TERM)
+                .map(TERM_FORM::matcher)
+                .filter(Matcher::matches)
+                .map(found -> new Term(Long.parseLong(found.group(1)), new NodeId(found.group(2))));
+        boolean intact = pods.size() == object.objects("endpoints").size()
+                && object.has(Map.of("ports", List.of(Map.of("name", port, "port", ServerConfig.CLIENT_PORT))))
+                && object.at("metadata", "labels").hasText(SERVICE_NAME, ownerName(object) + "-" + name.suffix());
+        return new Read(new ClientObject.EndpointSlice(name, port, pods, term), intact, Optional.empty());
     }
 
     /** Reads a ConfigMap; empty if it is not the one for applications. */

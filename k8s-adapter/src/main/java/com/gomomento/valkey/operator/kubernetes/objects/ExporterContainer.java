@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Builds the container of an exporter. It is a sidecar in Kubernetes' sense, so the kubelet restarts it, and never the server. */
 final class ExporterContainer {
@@ -40,48 +39,31 @@ final class ExporterContainer {
     static void addTo(Map<String, Object> pod, ClusterSpec spec, Exporter exporter, boolean logsIn) {
         pod.put("initContainers", List.of(container(exporter, spec, logsIn)));
         if (spec.endpoint().tls().isPresent()) {
-            pod.put(
-                    "hostAliases",
-                    List.of(Map.of(
-                            "ip",
-                            "127.0.0.1",
-                            "hostnames",
-                            List.of(ExporterLogins.localName(spec.endpoint(), spec.key())))));
+            String localName = ExporterLogins.localName(spec.endpoint(), spec.key());
+            pod.put("hostAliases", List.of(Map.of("ip", "127.0.0.1", "hostnames", List.of(localName))));
         }
         if (logsIn) {
             List<Object> volumes = new ArrayList<>((List<?>) pod.getOrDefault("volumes", List.of()));
-            volumes.add(Map.of(
-                    "name",
-                    LOGIN_VOLUME,
-                    "secret",
-                    Map.of(
-                            "secretName",
-                            Names.access(spec.key()).name(),
-                            "defaultMode",
-                            PodTemplate.READABLE_BY_GROUP,
-                            "items",
-                            List.of(Map.of("key", AclFile.EXPORTER_PASSWORDS, "path", AclFile.EXPORTER_PASSWORDS)))));
+            String secret = Names.access(spec.key()).name();
+            volumes.add(
+                    Map.of("name", LOGIN_VOLUME, "secret", PodTemplate.secretKeys(secret, AclFile.EXPORTER_PASSWORDS)));
             pod.put("volumes", volumes);
         }
     }
 
     private static Map<String, Object> container(Exporter exporter, ClusterSpec spec, boolean logsIn) {
-        Map<String, Object> container = new TreeMap<>();
-        container.put("name", "exporter");
-        container.put("image", exporter.image());
-        container.put("imagePullPolicy", "IfNotPresent");
+        Map<String, Object> container = PodTemplate.container(
+                "exporter", exporter.image(), PodTemplate.resources(exporter.cpu(), exporter.memory()));
         container.put("restartPolicy", "Always");
         container.put("env", environment(exporter, spec, logsIn));
         container.put("ports", List.of(Map.of("name", "metrics", "containerPort", PORT)));
         // The server waits for this probe. So an exporter that can't run stops a rolling update at its first pod.
         container.put(
                 "startupProbe", Map.of("tcpSocket", Map.of("port", PORT), "periodSeconds", 1, "failureThreshold", 30));
-        container.put("resources", PodTemplate.resources(exporter.cpu(), exporter.memory()));
-        container.put("securityContext", PodTemplate.containerSecurity());
         List<Map<String, Object>> mounts = new ArrayList<>();
         spec.endpoint().tls().ifPresent(_ -> mounts.add(PodTemplate.TLS_MOUNT));
         if (logsIn) {
-            mounts.add(Map.of("name", LOGIN_VOLUME, "mountPath", LOGIN_DIR, "readOnly", true));
+            mounts.add(PodTemplate.readOnly(LOGIN_VOLUME, LOGIN_DIR));
             container.put("livenessProbe", RELOAD);
         }
         container.put("volumeMounts", mounts);

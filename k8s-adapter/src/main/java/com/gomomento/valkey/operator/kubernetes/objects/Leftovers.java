@@ -65,7 +65,7 @@ public final class Leftovers {
     /** Returns when an object was created. */
     public static Instant createdAt(KubeObject metadata) {
         try {
-            return metadata.text("creationTimestamp").map(Instant::parse).orElse(Instant.EPOCH);
+            return metadata.time("creationTimestamp").orElse(Instant.EPOCH);
         } catch (DateTimeException e) {
             return Instant.EPOCH;
         }
@@ -79,9 +79,9 @@ public final class Leftovers {
         return switch (kind) {
             case POD -> pod(object, key);
             case NODE ->
-                Optional.<Leftover.Content>of(
-                                new Leftover.Node(object.at("status").text("podUID")))
-                        .filter(_ -> object.at("spec").text("clusterName").equals(Optional.of(key.name())));
+                object.at("spec").hasText("clusterName", key.name())
+                        ? Optional.of(new Leftover.Node(object.at("status").text("podUID")))
+                        : Optional.empty();
             case MOVER ->
                 plain.filter(
                         _ -> ReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
@@ -112,8 +112,8 @@ public final class Leftovers {
 
     /** A member's pod announces its own name in the cluster's domain, which begins with the namespace that it was made for. */
     private static Optional<Leftover.Content> pod(KubeObject pod, ClusterKey key) {
-        List<String> arguments = PodReader.container(pod.at("spec"), "containers", PodTemplate.CONTAINER)
-                .words("args");
+        List<String> arguments =
+                PodReader.container(pod.at("spec"), "containers").words("args");
         String host = pod.objectName().name() + "." + key.name() + ".";
         Optional<String> domain = arguments.stream()
                 .filter(word -> word.startsWith(host))
@@ -131,7 +131,7 @@ public final class Leftovers {
                 Collections.indexOfSubList(arguments, List.of("--cluster-enabled", "no")) < 0
                         ? ClusterMode.CLUSTER
                         : ClusterMode.STANDALONE,
-                pod.at("spec").objects("volumes").stream().anyMatch(volume -> volume.has(Map.of("name", "tls"))),
+                pod.at("spec").objects("volumes").stream().anyMatch(volume -> volume.hasText("name", "tls")),
                 view.details().volume().isPresent()));
     }
 
@@ -139,18 +139,19 @@ public final class Leftovers {
         if (view.finished()) {
             return Leftover.Phase.ENDED;
         }
+        KubeObject status = pod.at("status");
         if (view.phase() != PodView.Phase.PENDING
-                || !PodReader.container(pod.at("status"), "containerStatuses", PodTemplate.CONTAINER)
-                        .at("state", "running")
-                        .isEmpty()) {
+                || PodReader.isRunning(PodReader.container(status, "containerStatuses"))) {
             return Leftover.Phase.RUNNING;
         }
-        boolean receives = WAIT_FOR_FILES.stream()
-                .anyMatch(name -> !PodReader.container(pod.at("spec"), "initContainers", name)
-                                .isEmpty()
-                        && PodReader.container(pod.at("status"), "initContainerStatuses", name)
-                                .at("state", "terminated")
-                                .isEmpty());
-        return receives ? Leftover.Phase.RECEIVING_FILES : Leftover.Phase.PENDING;
+        for (String name : WAIT_FOR_FILES) {
+            KubeObject container = PodReader.container(pod.at("spec"), "initContainers", name);
+            KubeObject state =
+                    PodReader.container(status, "initContainerStatuses", name).at("state");
+            if (!container.isEmpty() && state.at("terminated").isEmpty()) {
+                return Leftover.Phase.RECEIVING_FILES;
+            }
+        }
+        return Leftover.Phase.PENDING;
     }
 }

@@ -118,14 +118,11 @@ public final class MirrorEntries {
         CustomObject resource = resource(object);
         Decoded<ClusterDeclaration> declaration = ResourceDecoder.cluster(resource);
         if (declaration instanceof Decoded.Usable<ClusterDeclaration>(ClusterDeclaration read)) {
-            declaration = new Decoded.Usable<>(read.withSurroundings(
-                            object.metadata()
-                                    .at("annotations")
-                                    .text(ClusterDeclaration.ROTATE)
-                                    .orElse("")
-                                    .strip(),
-                            DnsDomain.OWN)
-                    .withRequests(requests(object)));
+            String rotation = object.annotations()
+                    .getOrDefault(ClusterDeclaration.ROTATE, "")
+                    .strip();
+            declaration = new Decoded.Usable<>(
+                    read.withSurroundings(rotation, DnsDomain.OWN).withRequests(requests(object)));
         }
         ClusterSeen seen = new ClusterSeen(
                 declaration,
@@ -137,9 +134,8 @@ public final class MirrorEntries {
     }
 
     private static Map<String, String> requests(KubeObject cluster) {
-        Map<String, String> requests = cluster.metadata().texts("annotations");
-        cluster.metadata()
-                .at("labels")
+        Map<String, String> requests = cluster.annotations();
+        cluster.at("metadata", "labels")
                 .text(RolloutOrder.LABEL)
                 .ifPresent(order -> requests.put(RolloutOrder.LABEL, order));
         return requests;
@@ -173,7 +169,7 @@ public final class MirrorEntries {
     }
 
     public static Decoded<PodView> pod(KubeObject pod) {
-        Map<String, String> annotations = pod.metadata().texts("annotations");
+        Map<String, String> annotations = pod.annotations();
         annotations.replaceAll(PodAnnotations::abridged);
         Map<String, Object> metadata = new HashMap<>(pod.metadata().fields());
         metadata.put("annotations", annotations);
@@ -258,7 +254,7 @@ public final class MirrorEntries {
     public static Machine machine(KubeObject node) {
         // Thousands of Kubernetes nodes have the same few labels.
         Map<String, String> labels = new HashMap<>();
-        node.metadata().texts("labels").forEach((name, value) -> labels.put(name.intern(), value.intern()));
+        node.labels().forEach((name, value) -> labels.put(name.intern(), value.intern()));
         // The taint of a cordon follows its field a moment later.
         Stream<Machine.Taint> cordon =
                 node.at("spec").flag("unschedulable") ? Stream.of(Machine.Taint.CORDON) : Stream.empty();
@@ -268,8 +264,7 @@ public final class MirrorEntries {
                         taint.text("value").orElse(""),
                         taint.text("effect").orElse("")));
         // This text is all that a kubelet publishes of a graceful node shutdown before it has stopped the pods.
-        Stream<Machine.Taint> shutdown = PodReader.condition(node.at("status"), "Ready")
-                .filter(ready -> ready.has(Map.of("status", "False")))
+        Stream<Machine.Taint> shutdown = PodReader.condition(node.at("status"), "Ready", "False")
                 .flatMap(ready -> ready.text("message"))
                 .filter(message -> message.contains("node is shutting down"))
                 .map(_ -> Machine.Taint.SHUTDOWN)

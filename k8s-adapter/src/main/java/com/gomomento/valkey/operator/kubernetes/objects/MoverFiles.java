@@ -10,13 +10,11 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Writes the task that a mover reads, and collects the volumes that the task names. Users' Secrets are mounted as optional. A pod that
@@ -46,7 +44,7 @@ final class MoverFiles {
     }
 
     String task() {
-        return new String(Json.write(json), StandardCharsets.UTF_8);
+        return Json.text(json);
     }
 
     List<Map<String, Object>> volumes() {
@@ -67,21 +65,14 @@ final class MoverFiles {
 
     /** Mounts only the keys that the mover needs. */
     private String secret(String volume, String name, boolean optional, String... keys) {
-        List<Map<String, String>> items =
-                Stream.of(keys).map(key -> Map.of("key", key, "path", key)).toList();
-        return mount(
-                volume,
-                "secret",
-                Map.of(
-                        "secretName",
-                        name,
-                        "optional",
-                        optional,
-                        "items",
-                        items,
-                        "defaultMode",
-                        PodTemplate.READABLE_BY_GROUP),
-                true);
+        Map<String, Object> source = PodTemplate.secretKeys(name, keys);
+        source.put("optional", optional);
+        return mount(volume, "secret", source, true);
+    }
+
+    private void addCredentials(Map<String, Object> fields, String volume, String name, String... keys) {
+        fields.put("credentialsSecret", name);
+        fields.put("credentialsDir", secret(volume, name, true, keys));
     }
 
     private void ofBackup(String action, Store store, Backup backup) {
@@ -93,34 +84,26 @@ final class MoverFiles {
     private void ofRestore(MoverTask.Restore restore) {
         json.put("action", "restore");
         json.put("store", store(restore.store(), true));
-        restore.name()
-                .ifPresentOrElse(
-                        name -> json.put(
-                                "backup",
-                                restore.id()
-                                        .map(id -> Map.of("name", name, "id", id))
-                                        .orElse(Map.of("name", name))),
-                        () -> json.put("files", restore.files()));
+        if (restore.name().isPresent()) {
+            Map<String, Object> backup =
+                    new TreeMap<>(Map.of("name", restore.name().get()));
+            restore.id().ifPresent(id -> backup.put("id", id));
+            json.put("backup", backup);
+        } else {
+            json.put("files", restore.files());
+        }
         if (!restore.slots().isEmpty()) {
             json.put("slots", restore.slots().toString());
         }
     }
 
     private void ofImport(Bootstrap.Source source) {
-        Map<String, Object> fields = new TreeMap<>(Map.of(
-                "address",
-                source.address(),
-                "pauseSeconds",
-                source.pauseSeconds(),
-                "cutOverFile",
-                DIR + "task/" + MoverPod.CUT_OVER_FILE));
+        Map<String, Object> fields = new TreeMap<>();
+        fields.put("address", source.address());
+        fields.put("pauseSeconds", source.pauseSeconds());
+        fields.put("cutOverFile", DIR + "task/" + MoverPod.CUT_OVER_FILE);
         source.method().ifPresent(method -> fields.put("method", method));
-        source.credentialsSecret()
-                .ifPresent(name -> fields.putAll(Map.of(
-                        "credentialsSecret",
-                        name,
-                        "credentialsDir",
-                        secret("source", name, true, "username", PASSWORD))));
+        source.credentialsSecret().ifPresent(name -> addCredentials(fields, "source", name, "username", PASSWORD));
         if (source.tls()) {
             Map<String, Object> tls = new TreeMap<>(authority(source.caSecret()));
             source.serverName().ifPresent(name -> tls.put("serverName", name));
@@ -146,14 +129,10 @@ final class MoverFiles {
 
     private Map<String, Object> store(Store store, boolean readOnly) {
         return switch (store.place()) {
-            case Store.Volume(String claim) ->
-                Map.of(
-                        "volume",
-                        Map.of(
-                                "claimName",
-                                claim,
-                                "path",
-                                mount("store", "persistentVolumeClaim", Map.of("claimName", claim), readOnly)));
+            case Store.Volume(String claim) -> {
+                String path = mount("store", "persistentVolumeClaim", Map.of("claimName", claim), readOnly);
+                yield Map.of("volume", Map.of("claimName", claim, "path", path));
+            }
             case Store.S3 s3 -> {
                 Map<String, Object> fields = new TreeMap<>(authority(s3.caSecret()));
                 fields.putAll(Map.of("bucket", s3.bucket(), "prefix", s3.prefix()));
@@ -161,17 +140,13 @@ final class MoverFiles {
                 s3.endpoint().ifPresent(endpoint -> fields.put("endpoint", endpoint));
                 s3.region().ifPresent(region -> fields.put("region", region));
                 s3.credentialsSecret()
-                        .ifPresent(name -> fields.putAll(Map.of(
-                                "credentialsSecret",
+                        .ifPresent(name -> addCredentials(
+                                fields,
+                                "store",
                                 name,
-                                "credentialsDir",
-                                secret(
-                                        "store",
-                                        name,
-                                        true,
-                                        "AWS_ACCESS_KEY_ID",
-                                        "AWS_SECRET_ACCESS_KEY",
-                                        "AWS_SESSION_TOKEN"))));
+                                "AWS_ACCESS_KEY_ID",
+                                "AWS_SECRET_ACCESS_KEY",
+                                "AWS_SESSION_TOKEN"));
                 yield Map.of("s3", fields);
             }
         };

@@ -45,6 +45,8 @@ public final class MoverPod {
     /** A mover has no data, and another one can start on a Kubernetes node that works. */
     private static final int SECONDS_ON_LOST_NODE = 15;
 
+    private static final int GRACE_SECONDS = 15;
+
     private MoverPod() {}
 
     /** Returns the Secret with the mover's password. */
@@ -111,8 +113,7 @@ public final class MoverPod {
             spec.computeIfPresent("containers", (_, containers) -> withProbes((List<?>) containers));
         }
         Map<String, Object> pod = OwnedObjects.object(ResourceKind.MOVER, owner, name, Map.of("spec", spec));
-        OwnedObjects.metadata(OwnedObjects.withLabels(pod, labels)).put("annotations", annotations);
-        return pod;
+        return OwnedObjects.withMarks(pod, labels, annotations);
     }
 
     /** Users set {@code livenessProbe} if a policy demands probes. These pods have no port and end by themselves, so theirs never run. */
@@ -128,7 +129,6 @@ public final class MoverPod {
     }
 
     private static SortedMap<String, Object> spec(ClusterDeclaration owner, boolean fixedIds) {
-        Map<String, Object> security = PodTemplate.podSecurityWithClaim(fixedIds);
         Stream<Toleration> lostNode = Stream.of("not-ready", "unreachable")
                 .map(taint -> new Toleration(
                         Optional.of("node.kubernetes.io/" + taint),
@@ -137,27 +137,12 @@ public final class MoverPod {
                         Optional.of("NoExecute"),
                         OptionalLong.of(SECONDS_ON_LOST_NODE)));
 
-        SortedMap<String, Object> spec = new TreeMap<>(Map.of(
-                "restartPolicy",
-                "Never",
-                "terminationGracePeriodSeconds",
-                15,
-                // Those who hand out cloud credentials mount a token of their own.
-                "automountServiceAccountToken",
-                false,
-                "enableServiceLinks",
-                false,
-                "securityContext",
-                security,
-                "nodeSelector",
-                owner.nodeSelector(),
-                // The zones of the servers do not apply, because a store's volume may be in another one.
-                "affinity",
-                PodPlacement.affinityOfReader(Placement.ANYWHERE),
-                "tolerations",
-                Stream.of(lostNode, owner.tolerations().stream(), Stream.of(PodTemplate.ARM64))
-                        .flatMap(some -> some.map(PodTemplate::toleration))
-                        .toList()));
+        SortedMap<String, Object> spec = PodTemplate.baseSpec(GRACE_SECONDS);
+        spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
+        spec.put("nodeSelector", owner.nodeSelector());
+        // The zones of the servers do not apply, because a store's volume may be in another one.
+        spec.put("affinity", PodPlacement.affinityOfReader(Placement.ANYWHERE));
+        spec.put("tolerations", PodTemplate.tolerations(Stream.concat(lostNode, owner.tolerations().stream())));
         PodTemplate.addOptions(spec, owner.podOptions());
         return spec;
     }
@@ -172,23 +157,11 @@ public final class MoverPod {
                 .filter(bytes -> bytes >= SMALL_BELOW_BYTES)
                 .isEmpty();
         String arguments = small ? "small-mover.args" : "mover.args";
-        return Map.of(
-                "name",
-                CONTAINER,
-                "image",
-                image,
-                "imagePullPolicy",
-                "IfNotPresent",
-                "command",
-                List.of("/opt/java/bin/java", "@/opt/valkey-operator/" + arguments, taskFile),
-                "resources",
-                resources,
-                "terminationMessagePolicy",
-                "FallbackToLogsOnError",
-                "securityContext",
-                PodTemplate.containerSecurity(),
-                "volumeMounts",
-                files.mounts());
+        Map<String, Object> container = PodTemplate.container(CONTAINER, image, resources);
+        container.put("command", List.of("/opt/java/bin/java", "@/opt/valkey-operator/" + arguments, taskFile));
+        container.put("terminationMessagePolicy", "FallbackToLogsOnError");
+        container.put("volumeMounts", files.mounts());
+        return container;
     }
 
     static Map<String, Object> annotationFile(String path, String annotation) {

@@ -43,11 +43,10 @@ public final class MoverReader {
 
     private static Optional<Mover> mover(KubeObject pod) {
         KubeObject metadata = pod.metadata();
-        Map<String, String> notes = metadata.texts("annotations");
+        Map<String, String> notes = pod.annotations();
         try {
             return Stream.of(MoverUser.values())
-                    .filter(user ->
-                            user.purpose().equals(metadata.texts("labels").get(ResourceKind.MOVER_LABEL)))
+                    .filter(user -> user.purpose().equals(pod.labels().get(ResourceKind.MOVER_LABEL)))
                     .findFirst()
                     .map(user -> new Mover(
                             user,
@@ -57,10 +56,8 @@ public final class MoverReader {
                                     .filter(name -> !name.isEmpty())
                                     .map(NodeName::new)
                                     .toList(),
-                            metadata.text("creationTimestamp")
-                                    .map(Instant::parse)
-                                    .orElse(Instant.EPOCH),
-                            metadata.text("deletionTimestamp").map(Instant::parse),
+                            metadata.time("creationTimestamp").orElse(Instant.EPOCH),
+                            metadata.time("deletionTimestamp"),
                             "true".equals(notes.get(MoverPod.CUT_OVER)),
                             state(pod.at("status"))));
         } catch (IllegalArgumentException | DateTimeException e) {
@@ -98,13 +95,13 @@ public final class MoverReader {
         KubeObject container = PodReader.container(status, "containerStatuses", MoverPod.CONTAINER)
                 .at("state");
         KubeObject ended = container.at("terminated");
-        if (ended.text("reason").equals(Optional.of("OOMKilled"))) {
+        if (ended.hasText("reason", "OOMKilled")) {
             return result(ended)
                     .orElseGet(() -> MoverReport.of(
                             MoverReport.Stage.FAILED,
                             "the mover ended without a result (OOMKilled); raise spec.mover.resources.memory"));
         }
-        if (!ended.isEmpty() || status.text("phase").equals(Optional.of("Failed"))) {
+        if (!ended.isEmpty() || status.hasText("phase", "Failed")) {
             return result(ended)
                     .orElseGet(() -> MoverReport.of(
                             MoverReport.Stage.FAILED,
@@ -117,7 +114,7 @@ public final class MoverReader {
                 .at("waiting")
                 .text("message")
                 .or(() -> status.objects("conditions").stream()
-                        .filter(condition -> condition.text("type").equals(Optional.of("PodScheduled")))
+                        .filter(condition -> condition.hasText("type", "PodScheduled"))
                         .flatMap(condition -> condition.text("message").stream())
                         .findFirst())
                 .orElse("");

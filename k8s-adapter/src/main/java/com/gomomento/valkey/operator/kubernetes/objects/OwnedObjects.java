@@ -38,17 +38,14 @@ public final class OwnedObjects {
      * @param namesUnready lists all members, for the time in which a primary serves although its kubelet is silent
      */
     public static Map<String, Object> service(ClusterDeclaration owner, boolean namesUnready) {
-        Map<String, Object> spec = Map.of(
-                "type",
-                "ClusterIP",
-                "clusterIP",
-                "None",
-                "publishNotReadyAddresses",
-                namesUnready,
-                "selector",
-                Markers.selector(owner.key()),
-                "ports",
-                List.of(port(CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT), port(BUS_PORT_NAME, ServerConfig.BUS_PORT)));
+        Map<String, Object> client = port(CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT, ServerConfig.CLIENT_PORT);
+        Map<String, Object> bus = port(BUS_PORT_NAME, ServerConfig.BUS_PORT, ServerConfig.BUS_PORT);
+        Map<String, Object> spec = new TreeMap<>();
+        spec.put("type", "ClusterIP");
+        spec.put("clusterIP", "None");
+        spec.put("publishNotReadyAddresses", namesUnready);
+        spec.put("selector", Markers.selector(owner.key()));
+        spec.put("ports", List.of(client, bus));
         return object(ResourceKind.SERVICE, owner, Names.service(owner.key()), Map.of("spec", spec));
     }
 
@@ -56,9 +53,9 @@ public final class OwnedObjects {
     static boolean isHeadlessService(KubeObject service) {
         KubeObject spec = service.at("spec");
         String name = service.objectName().name();
-        return spec.text("clusterIP").equals(Optional.of("None"))
+        return spec.hasText("clusterIP", "None")
                 && spec.texts("selector").equals(Markers.selector(keyOf(service)))
-                && name.equals(service.metadata().texts("labels").get(Markers.INSTANCE))
+                && name.equals(service.labels().get(Markers.INSTANCE))
                 && hasPort(spec, CLIENT_PORT_NAME, ServerConfig.CLIENT_PORT)
                 && hasPort(spec, BUS_PORT_NAME, ServerConfig.BUS_PORT);
     }
@@ -136,7 +133,7 @@ public final class OwnedObjects {
      */
     static boolean isDisruptionBudget(KubeObject budget) {
         KubeObject spec = budget.at("spec");
-        return spec.text("unhealthyPodEvictionPolicy").equals(Optional.of(EVICTION_POLICY))
+        return spec.hasText("unhealthyPodEvictionPolicy", EVICTION_POLICY)
                 && spec.at("selector").texts("matchLabels").equals(Markers.selector(keyOf(budget)));
     }
 
@@ -149,7 +146,7 @@ public final class OwnedObjects {
         spec.put("shardIndex", member.shard().index());
         Map<String, Object> node =
                 object(ResourceKind.NODE, owner, Names.member(owner.key(), member.name()), Map.of("spec", spec));
-        withLabels(node, Markers.labels(owner.key(), member.shard()));
+        metadata(node).put("labels", Markers.labels(owner.key(), member.shard()));
         return node;
     }
 
@@ -168,16 +165,16 @@ public final class OwnedObjects {
         return object;
     }
 
-    /** Replaces the labels that {@link #object} set. */
-    static Map<String, Object> withLabels(Map<String, Object> object, SortedMap<String, String> labels) {
-        metadata(object).put("labels", labels);
+    /** Replaces the labels that {@link #object} set, and adds annotations. */
+    static Map<String, Object> withMarks(
+            Map<String, Object> object, Map<String, String> labels, Map<String, ?> annotations) {
+        metadata(object).putAll(Map.of("labels", labels, "annotations", annotations));
         return object;
     }
 
     /** The metadata of an object from {@link #object}. It can be changed. */
-    @SuppressWarnings("unchecked")
-    public // made above
-    static Map<String, Object> metadata(Map<String, Object> object) {
+    @SuppressWarnings("unchecked") // made above
+    public static Map<String, Object> metadata(Map<String, Object> object) {
         return (Map<String, Object>) object.getOrDefault("metadata", Map.of());
     }
 
@@ -206,14 +203,15 @@ public final class OwnedObjects {
                 object.objectName().namespace(), object.objectName().name());
     }
 
-    private static Map<String, Object> port(String name, int number) {
-        return Map.of("name", name, "port", number, "targetPort", number, "protocol", "TCP");
+    /** Returns a port of a Service. It can be changed. */
+    static Map<String, Object> port(String name, int number, int targetPort) {
+        return new TreeMap<>(Map.of("name", name, "port", number, "targetPort", targetPort, "protocol", "TCP"));
     }
 
     private static boolean hasPort(KubeObject spec, String name, int number) {
         return spec.objects("ports").stream()
-                .anyMatch(port -> port.text("name").equals(Optional.of(name))
-                        && port.number("port").equals(Optional.of((long) number)));
+                .anyMatch(port ->
+                        port.hasText("name", name) && port.number("port").equals(Optional.of((long) number)));
     }
 
     public static String base64(String text) {

@@ -6,12 +6,10 @@ import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
-import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -39,6 +37,8 @@ final class PodPlacement {
      */
     static Map<String, Object> affinity(ClusterKey key, CreateMember member) {
         Placement placement = member.spec().placement();
+        // An old volume has fixed where its pod runs. A required rule about other pods could only keep its shard down.
+        boolean pinned = VolumePods.isOnOldVolume(member);
         SortedMap<String, String> primaries = Markers.selector(key);
         primaries.put(Markers.ROLE, "primary");
         Map<String, Map<String, Object>> affinity = new TreeMap<>();
@@ -47,7 +47,7 @@ final class PodPlacement {
             List<Map<String, Object>> preferred = new ArrayList<>();
             placement.affinity().stream()
                     .filter(term -> term.kind() == kind)
-                    .map(term -> kind != AffinityTerm.Kind.NODE && isOnOldVolume(member) ? preferred(term) : term)
+                    .map(term -> kind != AffinityTerm.Kind.NODE && pinned ? preferred(term) : term)
                     .forEach(term ->
                             (term.weight() == AffinityTerm.REQUIRED ? required : preferred).add(term(term, member)));
             if (kind == AffinityTerm.Kind.POD_ANTI) {
@@ -57,22 +57,15 @@ final class PodPlacement {
             }
             Map<String, Object> terms = new TreeMap<>(Map.of(REQUIRED, required, PREFERRED, preferred));
             if (kind == AffinityTerm.Kind.NODE) {
-                terms.put(
-                        REQUIRED,
-                        Map.of(
-                                "nodeSelectorTerms",
-                                required.isEmpty() ? List.of(machines(List.of(), member)) : required));
+                List<Map<String, Object>> nodeTerms =
+                        required.isEmpty() ? List.of(machines(List.of(), member)) : required;
+                terms.put(REQUIRED, Map.of("nodeSelectorTerms", nodeTerms));
             }
             terms.values().removeIf(List.of()::equals);
             affinity.put(kind.field(), terms);
         }
         affinity.values().removeIf(Map::isEmpty);
         return Map.copyOf(affinity);
-    }
-
-    /** An old volume has fixed where its pod runs. A rule about other pods could only keep its shard down. */
-    private static boolean isOnOldVolume(CreateMember member) {
-        return member.details().volume().orElse(null) instanceof MemberVolume.Old;
     }
 
     private static AffinityTerm preferred(AffinityTerm term) {
@@ -83,9 +76,12 @@ final class PodPlacement {
 
     private static List<Map<String, Object>> expressions(AffinityTerm term) {
         return term.requirements().stream()
-                .map(wanted -> Map.<String, Object>of(
-                        "key", wanted.key(), "operator", wanted.operator(), "values", wanted.values()))
+                .map(wanted -> expression(wanted.key(), wanted.operator(), wanted.values()))
                 .toList();
+    }
+
+    private static Map<String, Object> expression(String key, String operator, List<String> values) {
+        return Map.of("key", key, "operator", operator, "values", values);
     }
 
     private static Map<String, Object> term(AffinityTerm term, CreateMember member) {
@@ -110,8 +106,7 @@ final class PodPlacement {
             term.put(
                     "matchFields",
                     member.avoids().stream()
-                            .map(machine ->
-                                    Map.of("key", "metadata.name", "operator", "NotIn", "values", List.of(machine)))
+                            .map(machine -> expression("metadata.name", "NotIn", List.of(machine)))
                             .toList());
         }
         return term;
@@ -120,9 +115,9 @@ final class PodPlacement {
     private static List<Map<String, Object>> requirements(Placement placement) {
         List<Map<String, Object>> labels = new ArrayList<>();
         if (!placement.zones().isEmpty()) {
-            labels.add(Map.of("key", ZONE, "operator", "In", "values", placement.zones()));
+            labels.add(expression(ZONE, "In", placement.zones()));
         }
-        labels.add(Map.of("key", "kubernetes.io/os", "operator", "In", "values", List.of("linux")));
+        labels.add(expression("kubernetes.io/os", "In", List.of("linux")));
         return labels;
     }
 
@@ -159,7 +154,7 @@ final class PodPlacement {
         KubeObject affinity = spec.at("affinity", "nodeAffinity", REQUIRED);
         return affinity.objects("nodeSelectorTerms").stream()
                 .flatMap(term -> term.objects("matchExpressions").stream())
-                .filter(expression -> expression.text("key").equals(Optional.of(ZONE)))
+                .filter(expression -> expression.hasText("key", ZONE))
                 .flatMap(expression -> expression.words("values").stream())
                 .toList();
     }
@@ -179,7 +174,7 @@ final class PodPlacement {
         labels.put(Markers.SHARD, Integer.toString(member.shard().index()));
         Map<String, Object> shard = counted(labels, member);
         List<Map<String, Object>> constraints = new ArrayList<>();
-        switch (isOnOldVolume(member)
+        switch (VolumePods.isOnOldVolume(member)
                 ? ZoneSpread.BEST_EFFORT
                 : member.spec().placement().zoneSpread()) {
             case BEST_EFFORT -> constraints.add(constraint(ZONE, "ScheduleAnyway", shard));
@@ -198,8 +193,7 @@ final class PodPlacement {
         selector.put("matchLabels", labels);
         member.replaces()
                 .ifPresent(name -> selector.put(
-                        "matchExpressions",
-                        List.of(Map.of("key", Markers.NODE, "operator", "NotIn", "values", List.of(name.value())))));
+                        "matchExpressions", List.of(expression(Markers.NODE, "NotIn", List.of(name.value())))));
         return selector;
     }
 

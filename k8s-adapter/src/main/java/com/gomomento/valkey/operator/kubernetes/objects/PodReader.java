@@ -15,7 +15,6 @@ import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -39,22 +38,19 @@ final class PodReader {
         KubeObject metadata = pod.metadata();
         KubeObject status = pod.at("status");
         PodView.Phase phase = phase(status);
-        var annotations = metadata.texts("annotations");
+        var annotations = pod.annotations();
         return new PodView(
                 new NodeName(pod.objectName().name()),
                 pod.uid(),
                 pod.resourceVersion(),
                 shard(pod),
                 phase,
-                conditionHolds(status, "Ready"),
-                condition(status, "Ready")
-                        .filter(ready -> ready.text("status").equals(Optional.of("False")))
-                        .flatMap(ready -> ready.text("lastTransitionTime"))
-                        .map(Instant::parse),
-                metadata.text("deletionTimestamp").map(Instant::parse),
+                condition(status, "Ready", "True").isPresent(),
+                condition(status, "Ready", "False").flatMap(ready -> ready.time("lastTransitionTime")),
+                metadata.time("deletionTimestamp"),
                 pod.at("spec").text("nodeName"),
                 status.text("podIP"),
-                metadata.text("creationTimestamp").map(Instant::parse).orElse(Instant.EPOCH),
+                metadata.time("creationTimestamp").orElse(Instant.EPOCH),
                 Optional.of(Optional.ofNullable(annotations.get(Markers.TEMPLATE))
                         .flatMap(PodReader::fingerprint)
                         .orElseGet(() -> fingerprintOfSpec(pod.at("spec")))),
@@ -63,7 +59,7 @@ final class PodReader {
                         .orElse(""),
                 trouble(pod, phase),
                 exit(status, phase),
-                metadata.texts("labels"),
+                pod.labels(),
                 annotations,
                 PodSizing.read(pod),
                 tolerations(pod.at("spec")),
@@ -75,8 +71,7 @@ final class PodReader {
      * which can't be changed. Otherwise the member would disappear from the cluster's view.
      */
     private static ShardId shard(KubeObject pod) {
-        Optional<String> label =
-                Optional.ofNullable(pod.metadata().texts("labels").get(Markers.SHARD));
+        Optional<String> label = Optional.ofNullable(pod.labels().get(Markers.SHARD));
         return label.flatMap(PodReader::index)
                 .or(() -> pod.at("spec").objects("topologySpreadConstraints").stream()
                         .map(constraint -> constraint.at("labelSelector").texts("matchLabels"))
@@ -157,13 +152,14 @@ final class PodReader {
         List<KubeObject> containers = Stream.of("initContainerStatuses", "containerStatuses")
                 .flatMap(list -> status.objects(list).stream())
                 .toList();
-        return status.has(Map.of("phase", "Pending"))
-                && condition(status, "PodReadyToStartContainers")
-                        .filter(sandbox -> sandbox.has(Map.of("status", "False")))
-                        .isPresent()
+        return status.hasText("phase", "Pending")
+                && condition(status, "PodReadyToStartContainers", "False").isPresent()
                 && containers.stream().anyMatch(container -> container.has("containerID"))
-                && containers.stream()
-                        .allMatch(container -> container.at("state", "running").isEmpty());
+                && containers.stream().noneMatch(PodReader::isRunning);
+    }
+
+    static boolean isRunning(KubeObject containerStatus) {
+        return !containerStatus.at("state", "running").isEmpty();
     }
 
     private static Optional<PodView.Trouble> trouble(KubeObject pod, PodView.Phase phase) {
@@ -175,8 +171,7 @@ final class PodReader {
     /** Why the pod's main container, which has this status, does not run. */
     static Optional<PodView.Trouble> whyNotStarted(KubeObject pod, KubeObject main) {
         KubeObject status = pod.at("status");
-        Optional<PodView.Trouble> placement = condition(status, "PodScheduled")
-                .filter(condition -> condition.text("status").equals(Optional.of("False")))
+        Optional<PodView.Trouble> placement = condition(status, "PodScheduled", "False")
                 .map(condition -> new PodView.Unschedulable(condition
                         .text("message")
                         .or(() -> condition.text("reason"))
@@ -194,8 +189,7 @@ final class PodReader {
         if (machine.isEmpty() || status.has("startTime")) {
             return Optional.empty();
         }
-        return condition(status, "PodScheduled")
-                .filter(condition -> condition.text("status").equals(Optional.of("True")))
+        return condition(status, "PodScheduled", "True")
                 .flatMap(condition -> condition.text("lastTransitionTime"))
                 .map(since -> new PodView.Unclaimed("the kubelet of " + machine.get()
                         + " has not reported the pod since it was scheduled there at " + since));
@@ -205,7 +199,7 @@ final class PodReader {
      * Why the main container doesn't start. It may itself have a problem, or wait for an init container.
      */
     private static Optional<PodView.Trouble> waitingInPod(KubeObject status, KubeObject main) {
-        if (!main.at("state", "running").isEmpty()) {
+        if (isRunning(main)) {
             return Optional.empty();
         }
         Optional<PodView.Trouble> own = waiting(main, "");
@@ -243,7 +237,7 @@ final class PodReader {
                     terminated.text("reason").or(() -> podReason).orElse("Error"),
                     terminated.number("exitCode").map(Long::intValue),
                     terminated.text("message").or(() -> podMessage).orElse(""),
-                    terminated.text("finishedAt").map(Instant::parse)));
+                    terminated.time("finishedAt")));
         }
         if (lostSandbox(status)) {
             return initContainerExit(status)
@@ -268,7 +262,7 @@ final class PodReader {
                 .findFirst()
                 .map(PodReader::otherContainersExit)
                 .or(() -> status.objects("initContainerStatuses").stream()
-                        .filter(_ -> status.has(Map.of("phase", "Running")))
+                        .filter(_ -> status.hasText("phase", "Running"))
                         .flatMap(sidecar -> crash(sidecar).stream())
                         .findFirst());
     }
@@ -303,15 +297,14 @@ final class PodReader {
         return new PodView.Exit(end.text("reason").orElse("Error"), Optional.empty(), words);
     }
 
-    private static boolean conditionHolds(KubeObject status, String type) {
-        return condition(status, type)
-                .flatMap(condition -> condition.text("status"))
-                .equals(Optional.of("True"));
+    /** Returns the condition of this type, if its {@code status} has this value. */
+    static Optional<KubeObject> condition(KubeObject status, String type, String value) {
+        return condition(status, type).filter(condition -> condition.hasText("status", value));
     }
 
     static Optional<KubeObject> condition(KubeObject status, String type) {
         return status.objects("conditions").stream()
-                .filter(condition -> condition.text("type").equals(Optional.of(type)))
+                .filter(condition -> condition.hasText("type", type))
                 .findFirst();
     }
 
@@ -322,8 +315,8 @@ final class PodReader {
 
     static KubeObject container(KubeObject parent, String list, String name) {
         return parent.objects(list).stream()
-                .filter(container -> container.text("name").equals(Optional.of(name)))
+                .filter(container -> container.hasText("name", name))
                 .findFirst()
-                .orElse(new KubeObject(Map.of()));
+                .orElse(KubeObject.EMPTY);
     }
 }

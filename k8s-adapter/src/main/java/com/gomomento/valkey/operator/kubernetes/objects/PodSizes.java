@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -88,13 +87,11 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
 
     /** Returns the field {@code resources} of the container for the present try. */
     public Map<String, Object> resources() {
-        Map<String, String> requests = new TreeMap<>(Map.of(
-                "cpu", cpu.getFirst().request(), "memory", memory.getFirst().request()));
-        Map<String, String> limits = new TreeMap<>(Map.of(
-                "cpu", cpu.getFirst().limit(), "memory", memory.getFirst().limit()));
-        requests.values().removeIf(Resources.NONE::equals);
-        limits.values().removeIf(Resources.NONE::equals);
-        return Map.of("requests", requests, "limits", limits);
+        Amount cpuNow = cpu.getFirst();
+        Amount memoryNow = memory.getFirst();
+        return Map.of(
+                "requests", PodTemplate.amounts(cpuNow.request(), memoryNow.request()),
+                "limits", PodTemplate.amounts(cpuNow.limit(), memoryNow.limit()));
     }
 
     /**

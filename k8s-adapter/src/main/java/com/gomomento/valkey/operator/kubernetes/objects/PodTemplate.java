@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
@@ -53,19 +54,18 @@ public final class PodTemplate {
      * Allows Kubernetes nodes that are tainted for ARM64. v0.6 set this too, and its users have no other way to reach such
      * Kubernetes nodes.
      */
-    static final Toleration ARM64 = new Toleration(
+    private static final Toleration ARM64 = new Toleration(
             Optional.of("kubernetes.io/arch"),
             Optional.of("Equal"),
             Optional.of("arm64"),
             Optional.of("NoSchedule"),
             OptionalLong.empty());
 
-    static final Map<String, Object> ACCESS_MOUNT =
-            Map.of("name", "access", "mountPath", ServerConfig.ACCESS_DIR, "readOnly", true);
+    static final Map<String, Object> ACCESS_MOUNT = readOnly("access", ServerConfig.ACCESS_DIR);
 
-    static final Map<String, Object> TLS_MOUNT = Map.of("name", "tls", "mountPath", TlsFiles.DIR, "readOnly", true);
+    static final Map<String, Object> TLS_MOUNT = readOnly("tls", TlsFiles.DIR);
 
-    static final int READABLE_BY_GROUP = 0440;
+    private static final int READABLE_BY_GROUP = 0440;
 
     private PodTemplate() {}
 
@@ -89,20 +89,15 @@ public final class PodTemplate {
         PodOptions options = owner.podOptions();
         Map<String, Object> spec = spec(key, member);
         spec.put("containers", List.of(container(member, options)));
-        member.spec()
-                .server()
-                .exporter()
-                .ifPresent(exporter -> ExporterContainer.addTo(spec, member.spec(), exporter, exporterLogsIn));
+        Optional<Exporter> exporter = member.spec().server().exporter();
+        exporter.ifPresent(wanted -> ExporterContainer.addTo(spec, member.spec(), wanted, exporterLogsIn));
         spec.put("securityContext", podSecurity(fixedIds));
         mount.ifPresent(volume -> VolumePods.addTo(spec, member, volume, fixedIds));
         addOptions(spec, options);
         SortedMap<String, String> labels = new TreeMap<>(options.labels());
         labels.putAll(member.labels());
         SortedMap<String, String> annotations = member.annotations();
-        member.spec()
-                .server()
-                .exporter()
-                .ifPresent(_ -> annotations.put(Markers.EXPORTER_FOLLOWS, Boolean.toString(exporterLogsIn)));
+        exporter.ifPresent(_ -> annotations.put(Markers.EXPORTER_FOLLOWS, Boolean.toString(exporterLogsIn)));
         Sidecars.optOut(owner, labels, annotations);
         owner.details().conventions().usable().serviceAccount().ifPresent(account -> {
             spec.put("serviceAccountName", account);
@@ -113,9 +108,7 @@ public final class PodTemplate {
         annotations.putIfAbsent("cluster-autoscaler.kubernetes.io/safe-to-evict", "true");
         Map<String, Object> pod =
                 OwnedObjects.object(ResourceKind.POD, owner, Names.member(key, member.name()), Map.of("spec", spec));
-        OwnedObjects.withLabels(pod, labels);
-        OwnedObjects.metadata(pod).put("annotations", annotations);
-        return pod;
+        return OwnedObjects.withMarks(pod, labels, annotations);
     }
 
     static void addOptions(Map<String, Object> spec, PodOptions options) {
@@ -129,17 +122,24 @@ public final class PodTemplate {
         }
     }
 
-    private static Map<String, Object> spec(ClusterKey key, CreateMember member) {
+    /** Returns the fields that the specs of all the operator's pods have. */
+    static SortedMap<String, Object> baseSpec(int graceSeconds) {
         SortedMap<String, Object> spec = new TreeMap<>();
         spec.put("restartPolicy", "Never");
+        spec.put("terminationGracePeriodSeconds", graceSeconds);
+        // A mover needs no token either, because webhooks for cloud credentials mount their own.
+        spec.put("automountServiceAccountToken", false);
+        spec.put("enableServiceLinks", false);
+        return spec;
+    }
+
+    private static Map<String, Object> spec(ClusterKey key, CreateMember member) {
+        SortedMap<String, Object> spec = baseSpec(GRACE_SECONDS);
         // With both fields set, the pod gets its own DNS name.
         spec.put("hostname", member.name().value());
         spec.put("subdomain", key.name());
-        spec.put("terminationGracePeriodSeconds", GRACE_SECONDS);
         // As process 1, a server would ignore a SIGTERM that comes before it has set up its handler.
         spec.put("shareProcessNamespace", true);
-        spec.put("automountServiceAccountToken", false);
-        spec.put("enableServiceLinks", false);
 
         spec.put("volumes", withTls(member, volumes(key), secretVolume("tls", Names.certificates(key))));
         spec.put("topologySpreadConstraints", PodPlacement.spread(key, member));
@@ -152,28 +152,37 @@ public final class PodTemplate {
         if (!placement.nodeSelector().isEmpty()) {
             spec.put("nodeSelector", placement.nodeSelector());
         }
-        spec.put(
-                "tolerations",
-                Stream.concat(placement.tolerations().stream(), Stream.of(ARM64))
-                        .map(PodTemplate::toleration)
-                        .toList());
+        spec.put("tolerations", tolerations(placement.tolerations().stream()));
+    }
+
+    /** Returns these tolerations, followed by {@link #ARM64}. */
+    static List<Map<String, Object>> tolerations(Stream<Toleration> wanted) {
+        return Stream.concat(wanted, Stream.of(ARM64))
+                .map(PodTemplate::toleration)
+                .toList();
+    }
+
+    /** Returns the fields that all the operator's containers have. The caller adds the others. */
+    static Map<String, Object> container(String name, String image, Map<String, Object> resources) {
+        Map<String, Object> container = new TreeMap<>();
+        container.put("name", name);
+        container.put("image", image);
+        container.put("imagePullPolicy", "IfNotPresent");
+        container.put("resources", resources);
+        container.put("securityContext", containerSecurity());
+        return container;
     }
 
     private static Map<String, Object> container(CreateMember member, PodOptions options) {
-        SortedMap<String, Object> container = new TreeMap<>();
-        container.put("name", CONTAINER);
-        container.put("image", member.spec().server().image());
-        container.put("imagePullPolicy", "IfNotPresent");
+        Resources size = member.spec().server().resources();
+        Map<String, Object> container =
+                container(CONTAINER, member.spec().server().image(), resources(size.cpu(), size.memory()));
         container.put("command", List.of("valkey-server"));
         container.put("args", args(member));
-        container.put(
-                "env",
-                Stream.of(
-                                List.of(CopyGuard.variable("POD_IP", "status.podIP")),
-                                CopyGuard.VARIABLES,
-                                Allocator.VARIABLES)
-                        .flatMap(List::stream)
-                        .toList());
+        List<Map<String, Object>> variables = new ArrayList<>(List.of(CopyGuard.variable("POD_IP", "status.podIP")));
+        variables.addAll(CopyGuard.VARIABLES);
+        variables.addAll(Allocator.VARIABLES);
+        container.put("env", variables);
         container.put(
                 "ports",
                 List.of(
@@ -182,16 +191,13 @@ public final class PodTemplate {
                         // NetworkPolicies that were written for v0.6 use these names.
                         Map.of("name", "valkey", "containerPort", ServerConfig.CLIENT_PORT),
                         Map.of("name", "valkey-bus", "containerPort", ServerConfig.BUS_PORT)));
-        Resources resources = member.spec().server().resources();
-        container.put("resources", resources(resources.cpu(), resources.memory()));
         container.putAll(probes(member.spec(), options));
         // If the server can't start, its last log lines say why. Nothing else remains of a failed pod.
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
-        container.put("securityContext", containerSecurity());
         List<Map<String, Object>> mounts = new ArrayList<>(List.of(
                 Map.of("name", "data", "mountPath", ServerConfig.DATA_DIR),
-                Map.of("name", "config", "mountPath", ServerConfig.CONFIG_DIR, "readOnly", true),
-                Map.of("name", "directives", "mountPath", ServerConfig.DIRECTIVES_DIR, "readOnly", true),
+                readOnly("config", ServerConfig.CONFIG_DIR),
+                readOnly("directives", ServerConfig.DIRECTIVES_DIR),
                 ACCESS_MOUNT));
         mounts.addAll(VolumePods.serverMounts(member));
         container.put("volumeMounts", withTls(member, mounts, TLS_MOUNT));
@@ -236,9 +242,14 @@ public final class PodTemplate {
 
     /** Sets requests equal to limits, so that a member can rely on all the resources it may use. */
     public static Map<String, Object> resources(String cpu, String memory) {
+        return Map.of("requests", amounts(cpu, memory), "limits", amounts(cpu, memory));
+    }
+
+    /** Returns requests or limits, without the amounts that are {@link Resources#NONE}. */
+    static Map<String, String> amounts(String cpu, String memory) {
         Map<String, String> amounts = new TreeMap<>(Map.of("cpu", cpu, "memory", memory));
         amounts.values().removeIf(Resources.NONE::equals);
-        return Map.of("requests", amounts, "limits", amounts);
+        return amounts;
     }
 
     static Map<String, Object> podSecurity(boolean fixedIds) {
@@ -257,7 +268,7 @@ public final class PodTemplate {
         return security;
     }
 
-    static Map<String, Object> containerSecurity() {
+    private static Map<String, Object> containerSecurity() {
         return Map.of(
                 "allowPrivilegeEscalation", false,
                 "readOnlyRootFilesystem", true,
@@ -265,40 +276,36 @@ public final class PodTemplate {
     }
 
     private static List<Map<String, Object>> volumes(ClusterKey key) {
+        Map<String, Object> config = Map.of("name", Names.serverConfig(key).name(), "defaultMode", READABLE_BY_GROUP);
+        // The server reads the pod's annotation with the directives as a file. The kubelet keeps the file up to date.
+        List<Map<String, Object>> files =
+                List.of(MoverPod.annotationFile(ServerConfig.DIRECTIVES_FILE, Markers.DIRECTIVES), CopyGuard.file(key));
+        // Only these two files are mounted. The server doesn't need the passwords that are in the same Secret.
+        Map<String, Object> access = secretKeys(Names.access(key).name(), Names.USERS_KEY, Names.REPLICATION_KEY);
         return List.of(
                 Map.of("name", "data", "emptyDir", Map.of()),
-                Map.of(
-                        "name",
-                        "config",
-                        "configMap",
-                        Map.of("name", Names.serverConfig(key).name(), "defaultMode", READABLE_BY_GROUP)),
-                Map.of("name", "directives", "downwardAPI", directives(key)),
-                Map.of("name", "access", "secret", access(key)));
+                Map.of("name", "config", "configMap", config),
+                Map.of("name", "directives", "downwardAPI", Map.of("defaultMode", READABLE_BY_GROUP, "items", files)),
+                Map.of("name", "access", "secret", access));
     }
 
-    static Map<String, Object> secretVolume(String name, ObjectName secret) {
+    private static Map<String, Object> secretVolume(String name, ObjectName secret) {
         return Map.of("name", name, "secret", Map.of("secretName", secret.name(), "defaultMode", READABLE_BY_GROUP));
     }
 
-    /** Mounts only the two files. The server doesn't need the passwords that are in the same Secret. */
-    private static Map<String, Object> access(ClusterKey key) {
-        List<Map<String, String>> files = Stream.of(Names.USERS_KEY, Names.REPLICATION_KEY)
-                .map(file -> Map.of("key", file, "path", file))
-                .toList();
-        return Map.of("secretName", Names.access(key).name(), "defaultMode", READABLE_BY_GROUP, "items", files);
+    /** Returns the source of a volume that has only these keys of a Secret. It can be changed. */
+    static Map<String, Object> secretKeys(String secret, String... keys) {
+        List<Map<String, String>> items =
+                Stream.of(keys).map(key -> Map.of("key", key, "path", key)).toList();
+        return new TreeMap<>(Map.of("secretName", secret, "defaultMode", READABLE_BY_GROUP, "items", items));
     }
 
-    /** Shows the pod's annotation with the directives to the server as a file. Kubelet keeps the file up to date. */
-    private static Map<String, Object> directives(ClusterKey key) {
-        Map<String, String> annotation = Map.of("fieldPath", "metadata.annotations['" + Markers.DIRECTIVES + "']");
-        return Map.of(
-                "defaultMode",
-                READABLE_BY_GROUP,
-                "items",
-                List.of(Map.of("path", ServerConfig.DIRECTIVES_FILE, "fieldRef", annotation), CopyGuard.file(key)));
+    /** Returns a read-only mount of a volume. */
+    static Map<String, Object> readOnly(String volume, String path) {
+        return Map.of("name", volume, "mountPath", path, "readOnly", true);
     }
 
-    static Map<String, Object> toleration(Toleration toleration) {
+    private static Map<String, Object> toleration(Toleration toleration) {
         SortedMap<String, Object> fields = new TreeMap<>();
         toleration.key().ifPresent(value -> fields.put("key", value));
         toleration.operator().ifPresent(value -> fields.put("operator", value));

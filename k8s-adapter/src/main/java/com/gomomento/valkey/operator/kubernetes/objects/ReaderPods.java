@@ -15,8 +15,7 @@ final class ReaderPods {
 
     /** Returns the reader; empty if the pod is none. */
     static Optional<VolumeReader> read(KubeObject pod) {
-        KubeObject metadata = pod.metadata();
-        if (!VolumePods.PURPOSE.equals(metadata.texts("labels").get(ResourceKind.MOVER_LABEL))) {
+        if (!VolumePods.PURPOSE.equals(pod.labels().get(ResourceKind.MOVER_LABEL))) {
             return Optional.empty();
         }
         KubeObject status = pod.at("status");
@@ -29,9 +28,7 @@ final class ReaderPods {
                     .map(claim -> new VolumeReader(
                             claim,
                             pod.uid(),
-                            metadata.text("creationTimestamp")
-                                    .map(Instant::parse)
-                                    .orElse(Instant.EPOCH),
+                            pod.metadata().time("creationTimestamp").orElse(Instant.EPOCH),
                             pod.terminating(),
                             pod.at("spec").text("nodeName"),
                             result.isPresent() ? Optional.empty() : trouble(pod, container),

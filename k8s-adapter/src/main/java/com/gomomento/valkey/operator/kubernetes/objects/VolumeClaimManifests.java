@@ -44,13 +44,11 @@ public final class VolumeClaimManifests {
                 request(volume.storage().size())));
         volume.storage().className().ifPresent(className -> spec.put("storageClassName", className));
         Map<String, Object> claim = OwnedObjects.object(ResourceKind.CLAIM, owner, name, Map.of("spec", spec));
-        Map<String, Object> metadata = OwnedObjects.metadata(claim);
-        metadata.put("labels", Markers.labels(owner.key(), member.shard()));
-        metadata.put(
-                "annotations",
-                VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name()));
-        metadata.put("ownerReferences", volume.owned() ? List.of(ownerReference(owner)) : List.of());
-        return claim;
+        OwnedObjects.metadata(claim)
+                .put("ownerReferences", volume.owned() ? List.of(ownerReference(owner)) : List.of());
+        Map<String, String> notes =
+                VolumeNotes.ofNew(owner.uid(), member.spec().reach().mode(), member.name());
+        return OwnedObjects.withMarks(claim, Markers.labels(owner.key(), member.shard()), notes);
     }
 
     /** Returns {@code spec.resources} of a claim of this size. */
@@ -67,17 +65,17 @@ public final class VolumeClaimManifests {
 
     /** True if the watch of claims reports this one. */
     public static boolean isWatched(KubeObject claim) {
-        return Markers.OPERATOR.equals(claim.metadata().texts("labels").get(Markers.MANAGED_BY));
+        return Markers.OPERATOR.equals(claim.labels().get(Markers.MANAGED_BY));
     }
 
     /** True if the cluster with this UID has made or adopted the claim. */
     public static boolean isUsedBy(KubeObject claim, String clusterUid) {
-        return clusterUid.equals(claim.metadata().texts("annotations").get(VolumeNotes.CLUSTER));
+        return clusterUid.equals(claim.annotations().get(VolumeNotes.CLUSTER));
     }
 
     /** Reads a claim. */
     public static Seen read(KubeObject claim) {
-        Map<String, String> labels = claim.metadata().texts("labels");
+        Map<String, String> labels = claim.labels();
         // Tools such as Kustomize put the same labels on all objects of an application, also on a claim for backups.
         boolean ofMember = labels.containsKey(Markers.SHARD)
                 || claim.metadata().at("annotations").has(VolumeNotes.MEMBER);
@@ -102,14 +100,14 @@ public final class VolumeClaimManifests {
     /** Returns the name of the claim that a pod has as its volume {@code data}. */
     static Optional<String> mountedBy(KubeObject pod) {
         return pod.at("spec").objects("volumes").stream()
-                .filter(volume -> volume.text("name").equals(Optional.of(VolumePods.DATA)))
+                .filter(volume -> volume.hasText("name", VolumePods.DATA))
                 .flatMap(volume -> volume.at("persistentVolumeClaim").text("claimName").stream())
                 .findFirst();
     }
 
     private static Volume volume(KubeObject claim, ShardId shard) {
         KubeObject spec = claim.at("spec");
-        SortedMap<String, String> notes = claim.metadata().texts("annotations");
+        SortedMap<String, String> notes = claim.annotations();
         notes.keySet().removeIf(name -> !name.startsWith(Markers.PREFIX));
         return new Volume(
                 claim.objectName().name(),
@@ -117,7 +115,7 @@ public final class VolumeClaimManifests {
                 claim.resourceVersion(),
                 shard,
                 claim.metadata().objects("ownerReferences").stream()
-                        .filter(reference -> reference.text("kind").equals(Optional.of(ValkeyKind.CLUSTER.kind()))
+                        .filter(reference -> reference.hasText("kind", ValkeyKind.CLUSTER.kind())
                                 && reference.text("apiVersion").orElse("").startsWith(ValkeyKind.GROUP + "/"))
                         .flatMap(reference -> reference.text("uid").stream())
                         .findFirst(),

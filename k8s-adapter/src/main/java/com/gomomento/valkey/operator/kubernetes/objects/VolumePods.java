@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Builds the parts of pods that use a member's volume. The program that reads and prepares a volume is in the operator's image. */
 public final class VolumePods {
@@ -36,6 +35,8 @@ public final class VolumePods {
     /** The least with which the program is tested. A JVM needs most of it for itself. */
     private static final String LEAST_MEMORY = "96Mi";
 
+    private static final int READER_GRACE_SECONDS = 1;
+
     private VolumePods() {}
 
     /**
@@ -52,11 +53,8 @@ public final class VolumePods {
         volumes.replaceAll(volume ->
                 volume instanceof Map<?, ?> map && DATA.equals(map.get("name")) ? data(mount.claim()) : volume);
         mount.preparer().ifPresent(image -> {
-            volumes.add(Map.of(
-                    "name",
-                    START,
-                    "downwardAPI",
-                    Map.of("items", List.of(MoverPod.annotationFile(START, Start.ANNOTATION)))));
+            Map<String, Object> file = MoverPod.annotationFile(START, Start.ANNOTATION);
+            volumes.add(Map.of("name", START, "downwardAPI", Map.of("items", List.of(file))));
             volumes.add(Map.of("name", LOAD, "emptyDir", Map.of("medium", "Memory", "sizeLimit", "2Mi")));
             List<Object> containers = new ArrayList<>((List<?>) spec.getOrDefault("initContainers", List.of()));
             // Before the exporter, so that the scheduler does not add up the two.
@@ -69,15 +67,15 @@ public final class VolumePods {
 
     /** Returns the further arguments of a server. One that starts on an old volume reads the ACL file that the init container has made. */
     static List<String> serverArguments(CreateMember member) {
-        return loads(member) ? List.of("--aclfile", USERS_FOR_LOAD) : List.of();
+        return isOnOldVolume(member) ? List.of("--aclfile", USERS_FOR_LOAD) : List.of();
     }
 
     /** Returns the further mounts that {@link #serverArguments} need. */
     static List<Map<String, Object>> serverMounts(CreateMember member) {
-        return loads(member) ? List.of(Map.of("name", LOAD, "mountPath", LOAD_DIR, "readOnly", true)) : List.of();
+        return isOnOldVolume(member) ? List.of(PodTemplate.readOnly(LOAD, LOAD_DIR)) : List.of();
     }
 
-    private static boolean loads(CreateMember member) {
+    public static boolean isOnOldVolume(CreateMember member) {
         return member.details().volume().orElse(null) instanceof MemberVolume.Old;
     }
 
@@ -98,7 +96,7 @@ public final class VolumePods {
                 PodTemplate.resources(server.cpu(), atLeast(LEAST_MEMORY, server.memory())),
                 List.of(
                         Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR),
-                        Map.of("name", START, "mountPath", START_DIR, "readOnly", true),
+                        PodTemplate.readOnly(START, START_DIR),
                         PodTemplate.ACCESS_MOUNT,
                         Map.of("name", LOAD, "mountPath", LOAD_DIR)));
     }
@@ -124,18 +122,14 @@ public final class VolumePods {
             Map<String, Object> resources,
             boolean fixedIds) {
         String claim = read.volume().name();
-        Map<String, Object> spec = new TreeMap<>();
-        spec.put("restartPolicy", "Never");
-        spec.put("terminationGracePeriodSeconds", 1);
-        spec.put("automountServiceAccountToken", false);
-        spec.put("enableServiceLinks", false);
+        Map<String, Object> spec = PodTemplate.baseSpec(READER_GRACE_SECONDS);
         spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
         spec.put("affinity", PodPlacement.affinityOfReader(read.placement()));
         PodTemplate.place(spec, read.placement());
         PodTemplate.addOptions(spec, owner.podOptions());
         // Only the container's mount is read-only. After a power cut, the file system has to replay its journal.
         spec.put("volumes", List.of(data(claim)));
-        Map<String, Object> mount = Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR, "readOnly", true);
+        Map<String, Object> mount = PodTemplate.readOnly(DATA, ServerConfig.DATA_DIR);
         spec.put("containers", List.of(container(READ, image, List.of(), resources, List.of(mount))));
         return MoverPod.around(spec, owner, Names.volumeReader(owner.key(), claim), PURPOSE, Map.of());
     }
@@ -154,14 +148,9 @@ public final class VolumePods {
         List<String> command = new ArrayList<>(List.of(
                 "/opt/java/bin/java", "@/opt/valkey-operator/volume.args", name, ServerConfig.DATA_DIR, RESULT_FILE));
         command.addAll(arguments);
-        Map<String, Object> container = new TreeMap<>();
-        container.put("name", name);
-        container.put("image", image);
-        container.put("imagePullPolicy", "IfNotPresent");
+        Map<String, Object> container = PodTemplate.container(name, image, resources);
         container.put("command", command);
-        container.put("resources", resources);
         container.put("terminationMessagePolicy", "FallbackToLogsOnError");
-        container.put("securityContext", PodTemplate.containerSecurity());
         container.put("volumeMounts", mounts);
         return container;
     }

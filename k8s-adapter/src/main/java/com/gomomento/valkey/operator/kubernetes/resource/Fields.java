@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -56,29 +57,26 @@ final class Fields {
 
     /** The objects in the list {@code name}. */
     List<Fields> objects(String name) {
-        List<Fields> objects = new ArrayList<>();
-        for (Object element : list(name)) {
-            objects.add(asObject(at(name) + "[" + objects.size() + "]", element));
-        }
-        return objects;
+        return elements(name, Fields::asObject);
     }
 
     /** The texts in the list {@code name}. */
     List<String> texts(String name) {
-        List<String> texts = new ArrayList<>();
-        for (Object element : list(name)) {
-            texts.add(asText(at(name) + "[" + texts.size() + "]", element));
-        }
-        return texts;
+        return elements(name, Fields::asText);
     }
 
     /** The values in the list {@code name}, as text like those of {@link #scalarMap}. */
     List<String> scalars(String name) {
-        List<String> texts = new ArrayList<>();
+        return elements(name, Fields::asScalar);
+    }
+
+    /** Reads each element of the list {@code name}. The reader gets the element's path, too. */
+    private <T> List<T> elements(String name, BiFunction<String, Object, T> reader) {
+        List<T> elements = new ArrayList<>();
         for (Object element : list(name)) {
-            texts.add(asScalar(at(name) + "[" + texts.size() + "]", element));
+            elements.add(reader.apply(at(name) + "[" + elements.size() + "]", element));
         }
-        return texts;
+        return elements;
     }
 
     /** The whole numbers in the list {@code name}. */

@@ -36,7 +36,7 @@ final class PodFields {
     static Conventions conventions(Fields spec) {
         return new Conventions(
                 new Metadata(spec.textMap("commonLabels"), spec.textMap("commonAnnotations")),
-                spec.text("serviceAccountName").filter(name -> !name.isEmpty()));
+                spec.text("serviceAccountName"));
     }
 
     private static Stream<AffinityTerm> terms(AffinityTerm.Kind kind, Fields affinity) {

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,20 +17,11 @@ import java.util.Set;
  * Finds pods of operators that must not work beside this one, because they keep clusters in another format. Today's pods have two
  * labels. Those of v0.6 have only the first, and those of the first builds of 0.7 only the second.
  */
-public final class EarlierOperators {
+public record EarlierOperators(ApiServer api, InstantSource clock) {
 
     private static final List<String> SELECTORS =
             List.of("app=valkey-operator,!app.kubernetes.io/name", "app.kubernetes.io/name=valkey-operator,!app");
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
-    private static final int FORBIDDEN = 403;
-
-    private final ApiServer api;
-    private final InstantSource clock;
-
-    public EarlierOperators(ApiServer api, InstantSource clock) {
-        this.api = api;
-        this.clock = clock;
-    }
 
     /** Returns the names of those that may still run. */
     public List<String> beside(ObjectName self) throws KubernetesUnavailableException {
@@ -41,11 +31,11 @@ public final class EarlierOperators {
             Answer answer = api.get(ResourceKind.POD.path(self.namespace())
                     + "?fieldSelector=spec.serviceAccountName%3Dvalkey-operator&labelSelector="
                     + URLEncoder.encode(selector + ",pod-template-hash", StandardCharsets.UTF_8));
-            if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.code() == FORBIDDEN))) {
+            if (!answer.successful() && !answer.forbidden()) {
                 throw new KubernetesUnavailableException(
                         "the pods of namespace " + self.namespace() + " can't be listed: " + answer.words());
             }
-            reply.body().objects("items").stream()
+            answer.body().objects("items").stream()
                     .filter(pod -> mayRun(pod) && !isCopyOf(self, pod))
                     .forEach(pod -> names.add(pod.objectName().name()));
         }
@@ -56,8 +46,8 @@ public final class EarlierOperators {
     private boolean mayRun(KubeObject pod) {
         return !ENDED.contains(pod.at("status").text("phase").orElse(""))
                 && pod.metadata()
-                        .text("deletionTimestamp")
-                        .map(deadline -> Instant.parse(deadline).isAfter(clock.instant()))
+                        .time("deletionTimestamp")
+                        .map(deadline -> deadline.isAfter(clock.instant()))
                         .orElse(true);
     }
 

@@ -20,15 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Calls for the objects that v0.6 has made. These lack the label by which the operator watches, so they are read directly. */
-final class V06Calls {
+record V06Calls(ApiServer api) {
     static final String NODE_FINALIZER = Markers.PREFIX + "node-cleanup";
     static final String STATUS = "/status";
-
-    private final ApiServer api;
-
-    V06Calls(ApiServer api) {
-        this.api = api;
-    }
 
     KubeObject itself(ClusterDeclaration cluster) {
         return find(ResourceKind.CLUSTER, ObjectName.of(cluster.key()))
@@ -69,7 +63,7 @@ final class V06Calls {
         Set<String> owners = Set.of(node.uid(), Cached.owner(node).orElseThrow().uid());
         return find(ResourceKind.POD, node.objectName())
                 .filter(pod -> !pod.terminating()
-                        && pod.at("status").has(Map.of("phase", "Running"))
+                        && pod.at("status").hasText("phase", "Running")
                         && pod.at("status").has("podIP"))
                 .filter(pod -> pod.metadata().objects("ownerReferences").stream()
                         .anyMatch(owner -> owners.contains(owner.text("uid").orElse(""))));
@@ -84,9 +78,7 @@ final class V06Calls {
     }
 
     static boolean isOf(ClusterDeclaration cluster, KubeObject object) {
-        return Cached.owner(object)
-                .filter(owner -> owner.uid().equals(cluster.uid()))
-                .isPresent();
+        return Cached.isOwnedBy(object, cluster.uid());
     }
 
     KubeObject owned(ResourceKind kind, ObjectName name, ClusterDeclaration cluster) {
@@ -98,20 +90,22 @@ final class V06Calls {
 
     Optional<KubeObject> find(ResourceKind kind, ObjectName name) {
         Answer answer = api.get(kind.path(name));
-        return answer instanceof Answer.Reply reply && reply.notFound() ? Optional.empty() : Optional.of(body(answer));
+        return answer.notFound() ? Optional.empty() : Optional.of(body(answer));
     }
 
     void release(ResourceKind kind, KubeObject object, String finalizer) {
-        patch(
-                kind,
-                object,
-                "",
-                Map.of(
-                        "finalizers",
-                        object.metadata().words("finalizers").stream()
-                                .filter(other -> !other.equals(finalizer))
-                                .toList()),
-                Map.of());
+        List<String> others = object.metadata().words("finalizers").stream()
+                .filter(other -> !other.equals(finalizer))
+                .toList();
+        patchMetadata(kind, object, Map.of("finalizers", others));
+    }
+
+    KubeObject patchMetadata(ResourceKind kind, KubeObject object, Map<String, ?> metadata) {
+        return patch(kind, object, "", metadata, Map.of());
+    }
+
+    KubeObject patchStatus(ResourceKind kind, KubeObject object, Map<String, ?> status) {
+        return patch(kind, object, STATUS, Map.of(), Map.of("status", status));
     }
 
     /** Changes an object only if it is as it was read. */
@@ -119,8 +113,7 @@ final class V06Calls {
             ResourceKind kind, KubeObject object, String subresource, Map<String, ?> metadata, Map<String, ?> rest) {
         Map<String, Object> guarded = new TreeMap<>(metadata);
         guarded.put("resourceVersion", object.resourceVersion());
-        Map<String, Object> change = new TreeMap<>(rest);
-        change.put("metadata", guarded);
+        Map<String, Object> change = OwnedWriter.withMetadata(rest, guarded);
         return body(api.merge(kind.path(object.objectName()) + subresource + OwnedWriter.MANAGER, change));
     }
 
@@ -129,8 +122,8 @@ final class V06Calls {
     }
 
     static KubeObject body(Answer answer) {
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            return whole(reply.body());
+        if (answer.successful()) {
+            return whole(answer.body());
         }
         throw new Failure(answer.words());
     }

@@ -87,23 +87,7 @@ public final class V06Objects implements AdoptionPort {
             }
             List<NodeRecord> running = new ArrayList<>();
             for (KubeObject node : calls.nodes(cluster)) {
-                calls.pod(node)
-                        .ifPresent(pod -> running.add(new NodeRecord(
-                                new NodeName(node.objectName().name()),
-                                node.uid(),
-                                false,
-                                new ShardId(node.at("spec")
-                                        .number("shardIndex")
-                                        .orElse(0L)
-                                        .intValue()),
-                                0,
-                                Optional.empty(),
-                                new NodeRecord.Status(
-                                        Lifecycle.JOINING,
-                                        Optional.empty(),
-                                        Optional.of(pod.uid()),
-                                        pod.at("status").text("podIP"),
-                                        Optional.empty()))));
+                calls.pod(node).ifPresent(pod -> running.add(record(node, pod)));
             }
             // Without a running pod, nobody has to be let in.
             String users = running.isEmpty()
@@ -137,6 +121,19 @@ public final class V06Objects implements AdoptionPort {
         }
     }
 
+    private static NodeRecord record(KubeObject node, KubeObject pod) {
+        ShardId shard =
+                new ShardId(node.at("spec").number("shardIndex").orElse(0L).intValue());
+        NodeRecord.Status status = new NodeRecord.Status(
+                Lifecycle.JOINING,
+                Optional.empty(),
+                Optional.of(pod.uid()),
+                pod.at("status").text("podIP"),
+                Optional.empty());
+        return new NodeRecord(
+                new NodeName(node.objectName().name()), node.uid(), false, shard, 0, Optional.empty(), status);
+    }
+
     @Override
     public void tell(ClusterDeclaration cluster, String message) {
         Map<String, Object> status = Map.of("status", Map.of("message", message));
@@ -161,7 +158,7 @@ public final class V06Objects implements AdoptionPort {
                     Map.of(Markers.TOUCHED, Long.toString(clock.instant().getEpochSecond() / 5 * 5));
             calls.nodes(cluster).stream()
                     .flatMap(node -> calls.pod(node).stream())
-                    .forEach(pod -> calls.patch(ResourceKind.POD, pod, "", Map.of("annotations", touched), Map.of()));
+                    .forEach(pod -> calls.patchMetadata(ResourceKind.POD, pod, Map.of("annotations", touched)));
         });
     }
 
@@ -190,48 +187,26 @@ public final class V06Objects implements AdoptionPort {
             }
             Map<String, Object> status = new TreeMap<>(formed ? ResourceEncoder.formed(clock.instant()) : Map.of());
             status.put("state", (formed ? ClusterState.UPDATING : ClusterState.CREATING).word());
-            KubeObject told =
-                    calls.patch(ResourceKind.CLUSTER, object, V06Calls.STATUS, Map.of(), Map.of("status", status));
+            KubeObject told = calls.patchStatus(ResourceKind.CLUSTER, object, status);
             Map<String, Object> marks = V06Undo.removing(Markers.GOING_BACK);
             marks.put(Markers.ADOPTED, "v0.6");
-            calls.patch(ResourceKind.CLUSTER, told, "", Map.of("annotations", marks), Map.of());
+            calls.patchMetadata(ResourceKind.CLUSTER, told, Map.of("annotations", marks));
         });
     }
 
     /** The cluster becomes the pod's owner first, or the pod would go with its ValkeyNode. */
     private void adopt(ClusterDeclaration cluster, KubeObject node, KubeObject pod, NodeRecord member) {
-        KubeObject own = calls.patch(
-                ResourceKind.POD,
-                pod,
-                "",
-                Map.of(
-                        "ownerReferences",
-                        List.of(OwnedObjects.ownerReference(cluster)),
-                        "labels",
-                        Markers.labels(cluster.key(), member.shard(), member.name()),
-                        "annotations",
-                        Map.of(
-                                Markers.ADOPTED,
-                                "v0.6",
-                                Markers.TEMPLATE,
-                                Fingerprint.of("v0.6").hex())),
-                Map.of());
-        mirror.pods.written(own, System.nanoTime());
-        KubeObject seated = calls.patch(
-                ResourceKind.NODE,
-                node,
-                "",
-                Map.of("labels", Markers.labels(cluster.key(), member.shard())),
-                Map.of(
-                        "spec",
-                        ResourceEncoder.nodeSpec(
-                                cluster.key().name(), member.shard(), member.ordinal(), Optional.empty())));
-        KubeObject noted = calls.patch(
-                ResourceKind.NODE,
-                seated,
-                V06Calls.STATUS,
-                Map.of(),
-                Map.of("status", ResourceEncoder.nodeStatus(member.status())));
+        String template = Fingerprint.of("v0.6").hex();
+        Map<String, Object> metadata = Map.of(
+                "ownerReferences", List.of(OwnedObjects.ownerReference(cluster)),
+                "labels", Markers.labels(cluster.key(), member.shard(), member.name()),
+                "annotations", Map.of(Markers.ADOPTED, "v0.6", Markers.TEMPLATE, template));
+        mirror.pods.written(calls.patchMetadata(ResourceKind.POD, pod, metadata), System.nanoTime());
+        Map<String, String> labels = Markers.labels(cluster.key(), member.shard());
+        Map<String, Object> spec =
+                ResourceEncoder.nodeSpec(cluster.key().name(), member.shard(), member.ordinal(), Optional.empty());
+        KubeObject seated = calls.patch(ResourceKind.NODE, node, "", Map.of("labels", labels), Map.of("spec", spec));
+        KubeObject noted = calls.patchStatus(ResourceKind.NODE, seated, ResourceEncoder.nodeStatus(member.status()));
         mirror.nodes.written(noted, System.nanoTime());
         calls.release(ResourceKind.NODE, noted, V06Calls.NODE_FINALIZER);
     }

@@ -71,9 +71,7 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
                     removing(object.at("status").fields().keySet().toArray(String[]::new));
             status.keySet().removeAll(Set.of("formedAt", "targetSpec"));
             status.put("state", ClusterState.ACTIVE.word());
-            annotate(
-                    calls.patch(ResourceKind.CLUSTER, object, V06Calls.STATUS, Map.of(), Map.of("status", status)),
-                    removing(Markers.GOING_BACK));
+            annotate(calls.patchStatus(ResourceKind.CLUSTER, object, status), removing(Markers.GOING_BACK));
         });
     }
 
@@ -85,13 +83,8 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
                 OwnedObjects.ownerReference(ValkeyKind.NODE, node.objectName().name(), node.uid()));
         // Where admission checks owners, this would need a right on the finalizers of ValkeyNodes.
         owner.remove("blockOwnerDeletion");
-        calls.pod(node)
-                .ifPresent(pod -> calls.patch(
-                        ResourceKind.POD,
-                        pod,
-                        "",
-                        Map.of("labels", labels, "ownerReferences", List.of(owner)),
-                        Map.of()));
+        Map<String, Object> metadata = Map.of("labels", labels, "ownerReferences", List.of(owner));
+        calls.pod(node).ifPresent(pod -> calls.patchMetadata(ResourceKind.POD, pod, metadata));
         List<String> finalizers = Stream.concat(
                         node.metadata().words("finalizers").stream(), Stream.of(V06Calls.NODE_FINALIZER))
                 .distinct()
@@ -106,8 +99,7 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
 
     /** The mirror has to show it at once, or the planner would take one more step. */
     private KubeObject annotate(KubeObject cluster, Map<String, Object> annotations) {
-        KubeObject changed =
-                calls.patch(ResourceKind.CLUSTER, cluster, "", Map.of("annotations", annotations), Map.of());
+        KubeObject changed = calls.patchMetadata(ResourceKind.CLUSTER, cluster, Map.of("annotations", annotations));
         mirror.clusters.written(changed, System.nanoTime());
         return changed;
     }

@@ -36,8 +36,6 @@ public final class BackupViews implements AutoCloseable {
     /** From the cut-over until its last line is read, applications can write nowhere. */
     private static final Duration POLL_IN_CUT_OVER = Duration.ofMillis(50);
 
-    private static final int FORBIDDEN = 403;
-
     private final ApiServer api;
     private final Mirror mirror;
     private final Watches watches;
@@ -135,13 +133,10 @@ public final class BackupViews implements AutoCloseable {
     }
 
     private static Optional<MoverReport> line(Answer answer) {
-        if (!(answer instanceof Answer.Reply reply)) {
-            return Optional.empty();
-        }
-        if (reply.code() == FORBIDDEN) {
+        if (answer.forbidden()) {
             return Optional.of(MoverReport.of(
                     MoverReport.Stage.COPYING, "the progress is unknown, because the operator may not get pods/log"));
         }
-        return MoverReader.report(reply.body());
+        return MoverReader.report(answer.body());
     }
 }

@@ -110,10 +110,10 @@ final class NamedSecret implements AutoCloseable {
         if (known && !crowdedOut && version.isPresent()) {
             // This is asked often, and the keys that nobody needs may have a megabyte.
             Answer answer = api.metadata(key.kind().path(key.name()), cache.intake());
-            if (!(answer instanceof Answer.Reply reply)) {
+            if (!(answer instanceof Answer.Reply)) {
                 return Optional.of(answer.words());
             }
-            if (reply.successful() && version.get().equals(reply.body().resourceVersion())) {
+            if (answer.successful() && version.get().equals(answer.body().resourceVersion())) {
                 return Optional.empty();
             }
         }

@@ -16,8 +16,6 @@ import com.gomomento.valkey.operator.kubernetes.cache.CommonFields;
 import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
-import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
-import com.gomomento.valkey.operator.kubernetes.http.Lists;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.http.WatchFailure;
@@ -27,8 +25,6 @@ import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.resource.Decoded;
 import com.gomomento.valkey.operator.kubernetes.resource.ShardFields;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +32,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Gives a cluster the labels and annotations of its objects, and the objects that an earlier cluster of its name has left. */
-public final class ObjectViews {
+public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
 
     /** ValkeyNodes come first, so that a pod which one of them names is not missed. */
     private static final List<ResourceKind> OWNED = List.of(
@@ -48,18 +44,6 @@ public final class ObjectViews {
             ResourceKind.SECRET,
             ResourceKind.DISRUPTION_BUDGET,
             ResourceKind.CONFIG_MAP);
-
-    private final ApiServer api;
-    private final Mirror mirror;
-    private final Watches watches;
-    private final CallTimeouts pace;
-
-    public ObjectViews(ApiServer api, Mirror mirror, Watches watches, CallTimeouts pace) {
-        this.api = api;
-        this.mirror = mirror;
-        this.watches = watches;
-        this.pace = pace;
-    }
 
     /** See {@link ObjectView#blank}. */
     public record Left(boolean blank, List<Leftover> leftovers) {}
@@ -92,17 +76,13 @@ public final class ObjectViews {
                     ? ResourceKind.MOVER_LABEL
                     : kind.labelSelector().map(labels -> labels + ",").orElse("") + Markers.INSTANCE + "=" + key.name();
             try {
-                new Lists(api, cache.intake(), pace.call())
-                        .read(
-                                kind.path(key.namespace()) + "?labelSelector="
-                                        + URLEncoder.encode(selector, StandardCharsets.UTF_8),
-                                object -> {
-                                    cache.seen(object, System.nanoTime());
-                                    cache.read(object)
-                                            .leftover()
-                                            .filter(found -> found.cluster().equals(key.name()))
-                                            .ifPresent(found -> leftovers.add(found.leftover()));
-                                });
+                api.lists().read(kind.path(key.namespace(), selector), object -> {
+                    cache.seen(object, System.nanoTime());
+                    cache.read(object)
+                            .leftover()
+                            .filter(found -> found.cluster().equals(key.name()))
+                            .ifPresent(found -> leftovers.add(found.leftover()));
+                });
             } catch (WatchFailure e) {
                 return new Decoded.Unusable<>(
                         "the objects of the kind " + kind.kind() + " can't be listed: " + e.reason());

@@ -115,23 +115,17 @@ public final class ReferencedSecrets implements AutoCloseable {
         String namespace = cluster.key().namespace();
         Optional<CaSource> authorities = References.authorities(cluster);
         Map<String, NamedSecret.Key> keys = new LinkedHashMap<>();
-        authorities
-                .filter(source -> source.kind() == CaSource.Kind.CONFIG_MAP)
-                .ifPresent(source -> keys.put(
-                        source.catalogName(),
-                        new NamedSecret.Key(
-                                ResourceKind.CONFIG_MAP,
-                                new ObjectName(namespace, source.name()),
-                                Set.of(source.key()),
-                                true)));
-        References.secretKeys(cluster, catalog)
-                .forEach((name, named) -> keys.put(
-                        name,
-                        new NamedSecret.Key(
-                                ResourceKind.SECRET,
-                                new ObjectName(namespace, name),
-                                named,
-                                authorities.map(CaSource::catalogName).equals(Optional.of(name)))));
+        if (authorities.isPresent() && authorities.get().kind() == CaSource.Kind.CONFIG_MAP) {
+            CaSource source = authorities.get();
+            ObjectName configMap = new ObjectName(namespace, source.name());
+            keys.put(
+                    source.catalogName(),
+                    new NamedSecret.Key(ResourceKind.CONFIG_MAP, configMap, Set.of(source.key()), true));
+        }
+        References.secretKeys(cluster, catalog).forEach((name, named) -> {
+            boolean hasCas = authorities.map(CaSource::catalogName).equals(Optional.of(name));
+            keys.put(name, new NamedSecret.Key(ResourceKind.SECRET, new ObjectName(namespace, name), named, hasCas));
+        });
         return keys;
     }
 

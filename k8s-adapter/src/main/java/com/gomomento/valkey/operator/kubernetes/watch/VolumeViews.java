@@ -25,19 +25,7 @@ import java.util.TreeMap;
  * Gives a cluster its volumes and their readers. It gives all volumes or no list at all, because a shard whose volume is missing from the
  * list would start empty.
  */
-public final class VolumeViews {
-
-    private final Mirror mirror;
-    private final Watches watches;
-    private final VolumeWriter writer;
-    private final StorageClasses classes;
-
-    public VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, StorageClasses classes) {
-        this.classes = classes;
-        this.mirror = mirror;
-        this.watches = watches;
-        this.writer = writer;
-    }
+public record VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, StorageClasses classes) {
 
     /**
      * Returns the view with volumes. It stays without them until claims have been listed. If a claim was left out or can't be read, a

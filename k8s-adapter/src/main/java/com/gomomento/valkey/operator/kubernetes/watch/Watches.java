@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.kubernetes.cache.Cached;
 import com.gomomento.valkey.operator.kubernetes.cache.KindCache;
 import com.gomomento.valkey.operator.kubernetes.cache.KindWatch;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.VolumeUsers;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -87,7 +86,11 @@ public final class Watches implements AutoCloseable {
 
     /** True once this kind has been listed. */
     public boolean hasListed(ResourceKind kind) {
-        return Objects.requireNonNull(watches.get(kind)).synced().getCount() == 0;
+        return listed(kind).getCount() == 0;
+    }
+
+    private CountDownLatch listed(ResourceKind kind) {
+        return Objects.requireNonNull(watches.get(kind)).synced();
     }
 
     public boolean awaitSynced(Duration patience) throws InterruptedException {
@@ -129,14 +132,13 @@ public final class Watches implements AutoCloseable {
 
     /** What clusters own is listed after them, so that it counts for their budgets. */
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
-        Optional<ResourceKind> first = switch (kind) {
-            case NODE, POD, MOVER, CLAIM, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET ->
-                Optional.of(ResourceKind.CLUSTER);
-            case CLUSTER, BACKUP, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> Optional.empty();
+        boolean owned = switch (kind) {
+            case NODE, POD, MOVER, CLAIM, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> true;
+            case CLUSTER, BACKUP, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
         };
         try {
-            if (first.isPresent()) {
-                Objects.requireNonNull(watches.get(first.get())).synced().await();
+            if (owned) {
+                listed(ResourceKind.CLUSTER).await();
             }
             watch.run();
         } catch (InterruptedException e) {
@@ -185,7 +187,7 @@ public final class Watches implements AutoCloseable {
     /** Clusters with volumes wait for the list of claims, also those that are not in it. */
     private void wakeAllIfClaimsComeLate() {
         try {
-            Objects.requireNonNull(watches.get(ResourceKind.CLAIM)).synced().await();
+            listed(ResourceKind.CLAIM).await();
             ready.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -245,14 +247,11 @@ public final class Watches implements AutoCloseable {
     }
 
     private static Stream<ClusterKey> clustersOf(Cached<?> object) {
-        return Stream.concat(
-                object
-                        .owner()
-                        .map(Cached.Owner::name)
-                        .or(() -> object.leftover().map(Leftovers.Seen::cluster))
-                        .map(name -> new ClusterKey(object.name().namespace(), name))
-                        .stream(),
-                VolumeUsers.clusterOf(object).map(Mirror::key).stream());
+        Optional<ClusterKey> owner = object.owner()
+                .map(Cached.Owner::name)
+                .or(() -> object.leftover().map(Leftovers.Seen::cluster))
+                .map(name -> new ClusterKey(object.name().namespace(), name));
+        return Stream.concat(owner.stream(), object.clusterOfVolume().map(Mirror::key).stream());
     }
 
     void wake(ClusterKey key, String reason) {

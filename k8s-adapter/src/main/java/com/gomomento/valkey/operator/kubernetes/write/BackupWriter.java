@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
@@ -19,14 +18,12 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.BackupNotes;
 import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes ValkeyBackups and the pods of movers. A ValkeyBackup has no owner, so each write names the version that was seen. */
@@ -68,8 +65,7 @@ public final class BackupWriter implements BackupPort {
                         ResourceKind.MOVER,
                         Names.mover(key, mover.user()),
                         "",
-                        new TreeMap<>(Map.of(
-                                "uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked)))),
+                        Map.of("uid", mover.uid(), "annotations", Map.of(MoverPod.CUT_OVER, Boolean.toString(asked))),
                         Map.of());
         };
     }
@@ -79,11 +75,8 @@ public final class BackupWriter implements BackupPort {
         List<Backup> unfinished =
                 mirror.backupsOf(cluster).stream().filter(Backup::isUnfinished).toList();
         // The mirror may lack a cluster that exists, and then its backups must not be given up.
-        return !unfinished.isEmpty()
-                        && api.get(ResourceKind.CLUSTER.path(ObjectName.of(cluster))) instanceof Answer.Reply reply
-                        && reply.notFound()
-                ? unfinished
-                : List.of();
+        String path = ResourceKind.CLUSTER.path(ObjectName.of(cluster));
+        return !unfinished.isEmpty() && api.get(path).notFound() ? unfinished : List.of();
     }
 
     @Override
@@ -101,17 +94,13 @@ public final class BackupWriter implements BackupPort {
                 ResourceKind.BACKUP,
                 name,
                 "/status",
-                new TreeMap<>(Map.of("uid", backup.uid(), "resourceVersion", backup.version())),
+                Map.of("uid", backup.uid(), "resourceVersion", backup.version()),
                 Map.of("status", BackupEncoder.status(backup.name(), write.status())));
         if (backup.isGood()
                 && backup.status().equals(write.status())
                 && (result instanceof ActionResult.Applied || result instanceof ActionResult.AlreadyDone)) {
-            return writer.mergeUnlessOvertaken(
-                    ResourceKind.BACKUP,
-                    name,
-                    "",
-                    new TreeMap<>(Map.of("uid", backup.uid(), "annotations", BackupNotes.of(backup))),
-                    Map.of());
+            Map<String, Object> metadata = Map.of("uid", backup.uid(), "annotations", BackupNotes.of(backup));
+            return writer.mergeUnlessOvertaken(ResourceKind.BACKUP, name, "", metadata, Map.of());
         }
         // After a conflict, the mirror has the newer object, and the next step decides anew.
         return result instanceof ActionResult.Rejected(String reason)
@@ -134,15 +123,9 @@ public final class BackupWriter implements BackupPort {
 
     private ActionResult create(ClusterDeclaration owner, String name) {
         ClusterKey cluster = owner.key();
-        Answer answer = api.post(
-                ResourceKind.BACKUP.path(cluster.namespace()) + OwnedWriter.MANAGER,
-                NewObjectMetadata.on(ObjectRef.Kind.BACKUP, owner, BackupEncoder.scheduled(cluster, name)));
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            mirror.backups.written(reply.body(), System.nanoTime());
-        }
-        return answer instanceof Answer.Reply reply && reply.alreadyExists()
-                ? new ActionResult.AlreadyDone()
-                : answer.asResult();
+        Answer answer =
+                writer.post(ResourceKind.BACKUP, owner, cluster.namespace(), BackupEncoder.scheduled(cluster, name));
+        return answer.alreadyExists() ? new ActionResult.AlreadyDone() : answer.asResult();
     }
 
     private ActionResult start(ClusterDeclaration owner, MoverTask task) {
@@ -154,10 +137,10 @@ public final class BackupWriter implements BackupPort {
         if (subject.isPresent()) {
             ObjectName name = name(owner.key(), subject.get());
             Answer answer = writer.fetch(ResourceKind.BACKUP, name);
-            if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+            if (!answer.conclusive()) {
                 return answer.asResult();
             }
-            if (!reply.body().resourceVersion().equals(subject.get().version())) {
+            if (!answer.body().resourceVersion().equals(subject.get().version())) {
                 return new ActionResult.AlreadyDone();
             }
         }

@@ -11,7 +11,6 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,14 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes the objects by which clients find a cluster, each only over the version that its plan has seen. */
-public final class ClientWriter {
-    private final OwnedWriter writer;
-    private final Mirror mirror;
-
-    public ClientWriter(OwnedWriter writer, Mirror mirror) {
-        this.writer = writer;
-        this.mirror = mirror;
-    }
+public record ClientWriter(OwnedWriter writer, Mirror mirror) {
 
     public ActionResult run(ClusterDeclaration owner, ClientAction action) {
         ResourceKind kind = ClientManifests.kind(action.object());
@@ -36,12 +28,9 @@ public final class ClientWriter {
             case ClientAction.Write(ClientObject object, Optional<String> version)
             when version.isPresent() -> change(owner, object, version.get(), kind, name);
             case ClientAction.Write(ClientObject object, Optional<String> _) ->
-                switch (writer.create(kind, owner, name, ClientManifests.manifest(owner, object, Optional.empty()))) {
-                    case Creation.Made _ -> new ActionResult.Applied();
-                    // It is in the mirror now, so the next plan can compare it.
-                    case Creation.Existed _ -> new ActionResult.AlreadyDone();
-                    case Creation.Failed(ActionResult result) -> result;
-                };
+                // An object that existed is in the mirror now, so the next plan can compare it.
+                writer.create(kind, owner, name, ClientManifests.manifest(owner, object, Optional.empty()))
+                        .asResult(_ -> new ActionResult.AlreadyDone());
         };
     }
 

@@ -90,41 +90,28 @@ public final class EventWriter implements AutoCloseable {
         ClusterKey key = owner.key();
         String path = "/api/v1/namespaces/" + key.namespace() + "/events";
         String name = key.name() + "." + entry.id();
+        Map<String, Object> cluster = Map.of(
+                "apiVersion", ValkeyKind.API_VERSION,
+                "kind", ValkeyKind.CLUSTER.kind(),
+                "namespace", key.namespace(),
+                "name", key.name(),
+                "uid", owner.uid());
         Map<String, Object> body = Map.of(
-                "metadata",
-                Map.of("name", name),
-                "involvedObject",
-                Map.of(
-                        "apiVersion",
-                        ValkeyKind.API_VERSION,
-                        "kind",
-                        ValkeyKind.CLUSTER.kind(),
-                        "namespace",
-                        key.namespace(),
-                        "name",
-                        key.name(),
-                        "uid",
-                        owner.uid()),
-                "source",
-                Map.of("component", Markers.OPERATOR),
-                "type",
-                event.warning() ? "Warning" : "Normal",
-                "reason",
-                event.reason(),
-                "message",
-                entry.message(),
-                "count",
-                entry.count(),
-                "firstTimestamp",
-                entry.firstAt().toString(),
-                "lastTimestamp",
-                now.toString());
+                "metadata", Map.of("name", name),
+                "involvedObject", cluster,
+                "source", Map.of("component", Markers.OPERATOR),
+                "type", event.warning() ? "Warning" : "Normal",
+                "reason", event.reason(),
+                "message", entry.message(),
+                "count", entry.count(),
+                "firstTimestamp", entry.firstAt().toString(),
+                "lastTimestamp", now.toString());
         Answer answer = entry.count() > 1 ? api.merge(path + "/" + name, body) : api.post(path, body);
-        if (entry.count() > 1 && answer instanceof Answer.Reply reply && reply.notFound()) {
+        if (entry.count() > 1 && answer.notFound()) {
             // The Event has expired, or its first write was lost.
             answer = api.post(path, body);
         }
-        if (!(answer instanceof Answer.Reply reply && (reply.successful() || namespaceEnds(reply)))) {
+        if (!answer.successful() && !namespaceEnds(answer)) {
             SequencedMap<String, Object> fields = new LinkedHashMap<>();
             fields.put("object", ResourceKind.CLUSTER.reference(ObjectName.of(key)));
             fields.put("error", answer.words());
@@ -132,9 +119,9 @@ public final class EventWriter implements AutoCloseable {
         }
     }
 
-    private static boolean namespaceEnds(Answer.Reply reply) {
-        return reply.notFound()
-                || reply.body().at("details").has(Map.of("causes", List.of(Map.of("reason", "NamespaceTerminating"))));
+    private static boolean namespaceEnds(Answer answer) {
+        return answer.notFound()
+                || answer.body().at("details").has(Map.of("causes", List.of(Map.of("reason", "NamespaceTerminating"))));
     }
 
     @Override

@@ -38,8 +38,7 @@ final class KeptFields {
     private static Map<String, Object> needed(Map<String, Object> body) {
         SortedMap<String, Object> metadata = new TreeMap<>(OwnedObjects.metadata(body));
         metadata.keySet().removeAll(Set.of("uid", "resourceVersion"));
-        SortedMap<String, Object> wish = new TreeMap<>(body);
-        wish.put("metadata", metadata);
+        Map<String, Object> wish = OwnedWriter.withMetadata(body, metadata);
         if (body.get("status") instanceof Map<?, ?> status) {
             Map<Object, Object> fields = new HashMap<>(status);
             fields.remove(StatusWriter.NEXT_STEPS);

@@ -22,7 +22,6 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
 import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
-import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -53,17 +52,7 @@ public final class KubernetesActions {
 
     public ActionResult run(ClusterDeclaration owner, KubernetesAction action) {
         return switch (action) {
-            case KubernetesAction.ApplyService _ ->
-                writer.apply(
-                        ResourceKind.SERVICE,
-                        owner,
-                        Names.service(owner.key()),
-                        OwnedObjects.service(
-                                owner,
-                                mirror.clusters
-                                        .get(ObjectName.of(owner.key()))
-                                        .filter(cluster -> cluster.value().servesUnready())
-                                        .isPresent()));
+            case KubernetesAction.ApplyService _ -> applyService(owner);
             case KubernetesAction.ApplyServerConfig(String content) ->
                 writer.apply(
                         ResourceKind.CONFIG_MAP,
@@ -92,6 +81,15 @@ public final class KubernetesActions {
         };
     }
 
+    private ActionResult applyService(ClusterDeclaration owner) {
+        boolean namesUnready = mirror.clusters
+                .get(ObjectName.of(owner.key()))
+                .filter(cluster -> cluster.value().servesUnready())
+                .isPresent();
+        return writer.apply(
+                ResourceKind.SERVICE, owner, Names.service(owner.key()), OwnedObjects.service(owner, namesUnready));
+    }
+
     /** An apply removes only the keys that an earlier apply has set. So a text that is no longer wanted is overwritten. */
     private AclFile emptyingTheRest(AclFile wanted, ClusterDeclaration owner) {
         SortedMap<String, String> further = new TreeMap<>(wanted.further());
@@ -115,10 +113,10 @@ public final class KubernetesActions {
             return createCredentials(owner, remembered.get());
         }
         Answer answer = writer.fetch(ResourceKind.SECRET, Names.access(owner.key()));
-        if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+        if (!answer.conclusive()) {
             return answer.asResult();
         }
-        Optional<Credentials> copy = Optional.of(mirror.secrets.read(reply.body()))
+        Optional<Credentials> copy = Optional.of(mirror.secrets.read(answer.body()))
                 .filter(secret -> secret.ownedBy(owner.uid()))
                 .flatMap(secret -> secret.value().credentials());
         return createCredentials(owner, copy.orElseGet(() -> SecretWriter.randomCredentials(owner)));
@@ -127,11 +125,8 @@ public final class KubernetesActions {
     /** Creates the Secret, or adds only the keys it lacks. Passwords in it stay, because running servers use them. */
     private ActionResult createCredentials(ClusterDeclaration owner, Credentials credentials) {
         ObjectName name = Names.credentials(owner.key());
-        return switch (writer.create(ResourceKind.SECRET, owner, name, OwnedObjects.credentials(owner, credentials))) {
-            case Creation.Made _ -> new ActionResult.Applied();
-            case Creation.Existed(KubeObject secret) -> completeCredentials(owner, secret, credentials);
-            case Creation.Failed(ActionResult result) -> result;
-        };
+        return writer.create(ResourceKind.SECRET, owner, name, OwnedObjects.credentials(owner, credentials))
+                .asResult(secret -> completeCredentials(owner, secret, credentials));
     }
 
     private ActionResult completeCredentials(ClusterDeclaration owner, KubeObject secret, Credentials credentials) {
@@ -190,16 +185,11 @@ public final class KubernetesActions {
     /** Sets requests and limits alike, as {@link PodTemplate} does. Otherwise Kubernetes refuses the change. */
     public ActionResult resize(ClusterDeclaration owner, ResizePod pod) {
         ObjectName name = Names.member(owner.key(), pod.name());
-        return writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)
-                ? OwnedWriter.foreign(ResourceKind.POD, name)
-                : writer.resize(
-                        name,
-                        pod.version(),
-                        Map.of(
-                                "name",
-                                PodTemplate.CONTAINER,
-                                "resources",
-                                PodTemplate.resources(pod.cpu(), pod.memory())));
+        if (writer.belongsToAnother(ResourceKind.POD, name, pod.uid(), owner)) {
+            return OwnedWriter.foreign(ResourceKind.POD, name);
+        }
+        Map<String, Object> resources = PodTemplate.resources(pod.cpu(), pod.memory());
+        return writer.resize(name, pod.version(), Map.of("name", PodTemplate.CONTAINER, "resources", resources));
     }
 
     private ActionResult writeRecordStatus(ClusterDeclaration owner, WriteRecordStatus node) {

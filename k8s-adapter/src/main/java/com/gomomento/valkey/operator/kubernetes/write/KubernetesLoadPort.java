@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps utilization and the autoscaled size in statuses. */
@@ -89,9 +88,7 @@ public final class KubernetesLoadPort implements LoadPort {
                             key.namespace(), LoadLoop.EVERY, () -> write(Names.member(key, node), utilization))
                     .orElseGet(() ->
                             new Answer.NotSent("not sent, because other samples are still waiting for the API server"));
-            return answer instanceof Answer.Reply reply && reply.notFound()
-                    ? new ActionResult.AlreadyDone()
-                    : answer.asResult();
+            return answer.notFound() ? new ActionResult.AlreadyDone() : answer.asResult();
         } catch (InterruptedException e) {
             // The cluster is gone, or the operator stops.
             Thread.currentThread().interrupt();
@@ -103,7 +100,7 @@ public final class KubernetesLoadPort implements LoadPort {
         String path = ResourceKind.NODE.path(node);
         Answer answer =
                 api.merge(path + "/status" + MANAGER, Map.of("status", ResourceEncoder.utilization(utilization)));
-        if (answer instanceof Answer.Reply reply && reply.body().hasManagedFields()) {
+        if (answer.body().hasManagedFields()) {
             dropManagedFields(node.namespace(), path);
         }
         return answer;
@@ -119,9 +116,7 @@ public final class KubernetesLoadPort implements LoadPort {
             return;
         }
         Answer answer = api.merge(path + MANAGER, Map.of("metadata", Map.of("managedFields", List.of(Map.of()))));
-        if (!(answer instanceof Answer.Reply reply
-                && (reply.successful() || reply.notFound())
-                && !reply.body().hasManagedFields())) {
+        if (!answer.conclusive() || answer.body().hasManagedFields()) {
             failedDrops.values().removeIf(at -> !isRecent(at));
             failedDrops.put(namespace, System.nanoTime());
         }
@@ -135,8 +130,7 @@ public final class KubernetesLoadPort implements LoadPort {
     public ActionResult scale(Cluster observed, Optional<Scale> scale) {
         ObjectName name = ObjectName.of(observed.present().declaration().key());
         Map<String, Object> status = Map.of("status", ResourceEncoder.scale(scale));
-        Map<String, Object> body = new TreeMap<>(status);
-        body.put("metadata", Map.of("resourceVersion", observed.version()));
+        Map<String, Object> body = OwnedWriter.withMetadata(status, Map.of("resourceVersion", observed.version()));
         // The answer is not put into the mirror. So the watch reports the change, which wakes the cluster.
         Answer answer = api.merge(ResourceKind.CLUSTER.path(name) + "/status" + OwnedWriter.MANAGER, body);
         // The API server writes a whole decimal without its point, so the findings can't be compared. They are no part
@@ -145,12 +139,12 @@ public final class KubernetesLoadPort implements LoadPort {
                 "status",
                 scale.<Map<String, Object>>map(chosen -> Map.of("autoscaling", Map.of("shards", chosen.shards())))
                         .orElseGet(() -> ResourceEncoder.scale(scale)));
-        return switch (answer) {
-            case Answer.Reply reply when reply.conflict() || reply.notFound() -> new ActionResult.AlreadyDone();
-            case Answer.Reply reply
-            when reply.successful() && !reply.body().has(size) -> new ActionResult.Rejected(OwnedWriter.OLD_CRDS);
-            default -> answer.asResult();
-        };
+        if (answer.conflict() || answer.notFound()) {
+            return new ActionResult.AlreadyDone();
+        }
+        return answer.successful() && !answer.body().has(size)
+                ? new ActionResult.Rejected(OwnedWriter.OLD_CRDS)
+                : answer.asResult();
     }
 
     @Override

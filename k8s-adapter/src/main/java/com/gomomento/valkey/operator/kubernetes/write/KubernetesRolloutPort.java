@@ -83,8 +83,8 @@ public final class KubernetesRolloutPort implements RolloutPort {
         Answer answer = api.merge(
                 ResourceKind.CONFIG.path(name) + "/status" + OwnedWriter.MANAGER,
                 Map.of("status", ResourceEncoder.configStatus(report)));
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            written.put(config, new Written(report, reply.body().resourceVersion()));
+        if (answer.successful()) {
+            written.put(config, new Written(report, answer.body().resourceVersion()));
         }
         return answer.asResult();
     }

@@ -22,19 +22,10 @@ import java.util.function.Function;
  *
  * <p>A lost pod is never created again, even if an old view asks for it. Its replacement gets a new name.
  */
-final class MemberCreation {
-
-    private final OwnedWriter writer;
-    private final VolumeWriter volumes;
-
-    MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
-        this.writer = writer;
-        this.volumes = volumes;
-    }
+record MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
 
     ActionResult create(ClusterDeclaration owner, CreateMember member) {
-        if (member.details().volume().orElse(null) instanceof MemberVolume.Old
-                && volumes.preparer().isEmpty()) {
+        if (VolumePods.isOnOldVolume(member) && volumes.preparer().isEmpty()) {
             return MoverImage.UNKNOWN;
         }
         ObjectName name = Names.member(owner.key(), member.name());
@@ -62,11 +53,11 @@ final class MemberCreation {
             ClusterDeclaration owner, CreateMember member, String claim, MemberVolume.Empty volume) {
         ObjectName name = Names.member(owner.key(), member.name());
         Answer answer = writer.fetch(ResourceKind.POD, name);
-        if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+        if (!answer.conclusive()) {
             return answer.asResult();
         }
         // A pod that exists has its volume, or has none. Nothing would use a new claim.
-        return reply.successful()
+        return answer.successful()
                 ? result(name, writer.existing(ResourceKind.POD, owner, name))
                 : volumes.create(owner, member, claim, volume)
                         .orElseGet(
@@ -84,23 +75,18 @@ final class MemberCreation {
     }
 
     private static ActionResult result(ObjectName name, Creation creation) {
-        return switch (creation) {
-            case Creation.Made _ -> new ActionResult.Applied();
-            case Creation.Existed(KubeObject pod)
-            when pod.terminating() -> OwnedWriter.terminating(ResourceKind.POD, name);
-            case Creation.Existed _ -> new ActionResult.AlreadyDone();
-            case Creation.Failed(ActionResult result) -> result;
-        };
+        return creation.asResult(pod ->
+                pod.terminating() ? OwnedWriter.terminating(ResourceKind.POD, name) : new ActionResult.AlreadyDone());
     }
 
     private ActionResult podOfKnownMember(ObjectName name, KubeObject node) {
         Answer answer = writer.fetch(ResourceKind.POD, name);
-        if (!(answer instanceof Answer.Reply reply)) {
+        if (!(answer instanceof Answer.Reply)) {
             return answer.asResult();
         }
-        boolean same = reply.successful()
-                && reply.body().uid().equals(node.at("status").text("podUID").orElse(""))
-                && !reply.body().terminating();
+        boolean same = answer.successful()
+                && answer.body().uid().equals(node.at("status").text("podUID").orElse(""))
+                && !answer.body().terminating();
         return same
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Rejected(

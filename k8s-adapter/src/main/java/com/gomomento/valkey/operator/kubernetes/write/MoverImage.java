@@ -39,12 +39,14 @@ public final class MoverImage {
     }
 
     private Optional<String> read(ObjectName pod) {
-        return api.get(ResourceKind.POD.path(pod)) instanceof Answer.Reply reply && reply.successful()
-                ? reply.body().at("spec").objects("containers").stream()
-                        // A webhook may have put another container first.
-                        .min(Comparator.comparing(
-                                container -> !container.text("name").orElse("").endsWith("operator")))
-                        .flatMap(container -> container.text("image"))
-                : Optional.empty();
+        Answer answer = api.get(ResourceKind.POD.path(pod));
+        if (!answer.successful()) {
+            return Optional.empty();
+        }
+        // A webhook may have put another container first.
+        return answer.body().at("spec").objects("containers").stream()
+                .min(Comparator.comparing(
+                        container -> !container.text("name").orElse("").endsWith("operator")))
+                .flatMap(container -> container.text("image"));
     }
 }

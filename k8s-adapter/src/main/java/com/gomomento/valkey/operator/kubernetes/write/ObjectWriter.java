@@ -22,30 +22,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes the labels and annotations of a cluster's objects, and takes or deletes what an earlier cluster of its name has left. */
-public final class ObjectWriter implements ObjectPort {
-
-    private final OwnedWriter writer;
-    private final ParallelActions parallel;
-    private final InstantSource clock;
-
-    public ObjectWriter(OwnedWriter writer, ParallelActions parallel, InstantSource clock) {
-        this.writer = writer;
-        this.parallel = parallel;
-        this.clock = clock;
-    }
+public record ObjectWriter(OwnedWriter writer, ParallelActions parallel, InstantSource clock) implements ObjectPort {
 
     @Override
     public List<ActionResult> run(ClusterDeclaration owner, List<ObjectAction> actions) {
         if (actions.stream().allMatch(ObjectAction.Mark.class::isInstance)) {
-            return parallel.all(actions, action -> run(owner, action, new KubeObject(Map.of())));
+            return parallel.all(actions, action -> run(owner, action, KubeObject.EMPTY));
         }
         // Objects also lose their owner while it is deleted without them. If it took them back, they would be deleted
         // with it.
         Answer answer = writer.fetch(ResourceKind.CLUSTER, ObjectName.of(owner.key()));
-        if (!(answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound()))) {
+        if (!answer.conclusive()) {
             return Collections.nCopies(actions.size(), answer.asResult());
         }
-        KubeObject cluster = reply.body();
+        KubeObject cluster = answer.body();
         return cluster.uid().equals(owner.uid()) && !cluster.terminating()
                 ? parallel.all(actions, action -> run(owner, action, cluster))
                 : Collections.nCopies(actions.size(), new ActionResult.AlreadyDone());
@@ -54,24 +44,15 @@ public final class ObjectWriter implements ObjectPort {
     /** {@code cluster} is the ValkeyCluster as it was just read. A mark does without it. */
     private ActionResult run(ClusterDeclaration owner, ObjectAction action, KubeObject cluster) {
         return switch (action) {
-            case ObjectAction.Mark mark ->
-                merge(
-                        owner,
-                        mark.object(),
-                        Map.of(
-                                "labels",
-                                patch(mark.change().labels()),
-                                "annotations",
-                                patch(mark.change().annotations())));
-            case ObjectAction.Take(ObjectRef object) ->
-                merge(
-                        owner,
-                        object,
-                        Map.of(
-                                "resourceVersion",
-                                object.version(),
-                                "ownerReferences",
-                                List.of(OwnedObjects.ownerReference(owner))));
+            case ObjectAction.Mark mark -> {
+                Map<String, Object> labels = patch(mark.change().labels());
+                Map<String, Object> annotations = patch(mark.change().annotations());
+                yield merge(owner, mark.object(), Map.of("labels", labels, "annotations", annotations));
+            }
+            case ObjectAction.Take(ObjectRef object) -> {
+                List<Map<String, Object>> owners = List.of(OwnedObjects.ownerReference(owner));
+                yield merge(owner, object, Map.of("resourceVersion", object.version(), "ownerReferences", owners));
+            }
             case ObjectAction.Delete(ObjectRef object) ->
                 writer.deleteUnchanged(
                         NewObjectMetadata.kind(object.kind()),
@@ -104,7 +85,7 @@ public final class ObjectWriter implements ObjectPort {
                 ResourceKind.CLUSTER,
                 ObjectName.of(owner.key()),
                 "/status",
-                new TreeMap<>(Map.of("resourceVersion", version)),
+                Map.of("resourceVersion", version),
                 Map.of("status", status));
     }
 

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Writes only objects that the cluster's UID owns (invariant S14). New objects are created and never applied, because
@@ -35,7 +35,6 @@ public final class OwnedWriter {
     public static final String MANAGER = "?fieldManager=" + Markers.OPERATOR;
 
     static final String UNDONE = " did not keep the change; an admission webhook may have undone it";
-    private static final int FORBIDDEN = 403;
 
     /** The changed object would be invalid, for instance with two ports of the same name. */
     private static final int UNPROCESSABLE = 422;
@@ -58,6 +57,15 @@ public final class OwnedWriter {
 
         /** The object was not created, or the API server did not say. */
         record Failed(ActionResult result) implements Creation {}
+
+        /** Returns the result of the action. {@code ifExisted} decides it from the object that was there. */
+        default ActionResult asResult(Function<KubeObject, ActionResult> ifExisted) {
+            return switch (this) {
+                case Made _ -> new ActionResult.Applied();
+                case Existed(KubeObject object) -> ifExisted.apply(object);
+                case Failed(ActionResult result) -> result;
+            };
+        }
     }
 
     /** What is known of a pod that is no longer in the watch. */
@@ -72,16 +80,29 @@ public final class OwnedWriter {
 
     /** Creates an object. If the name is taken, finds out whether the existing object belongs to this cluster. */
     Creation create(ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, ?> body) {
-        Answer answer = api.post(
-                kind.path(name.namespace()) + MANAGER,
-                NewObjectMetadata.on(NewObjectMetadata.kind(kind).orElseThrow(), owner, body));
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            mirror.of(kind).written(reply.body(), System.nanoTime());
-            return new Creation.Made(reply.body());
+        Answer answer = post(kind, owner, name.namespace(), body);
+        if (answer.successful()) {
+            return new Creation.Made(answer.body());
         }
-        return answer instanceof Answer.Reply reply && reply.alreadyExists()
-                ? existing(kind, owner, name)
-                : new Creation.Failed(result(kind, answer));
+        return answer.alreadyExists() ? existing(kind, owner, name) : new Creation.Failed(result(kind, answer));
+    }
+
+    /** Sends a new object with the cluster's common labels and annotations, and stores it in the mirror if it was created. */
+    Answer post(ResourceKind kind, ClusterDeclaration owner, String namespace, Map<String, ?> body) {
+        Answer answer = api.post(
+                kind.path(namespace) + MANAGER,
+                NewObjectMetadata.on(NewObjectMetadata.kind(kind).orElseThrow(), owner, body));
+        if (answer.successful()) {
+            mirror.of(kind).written(answer.body(), System.nanoTime());
+        }
+        return answer;
+    }
+
+    /** Returns a copy of {@code rest} with this metadata. */
+    public static SortedMap<String, Object> withMetadata(Map<String, ?> rest, Map<String, ?> metadata) {
+        SortedMap<String, Object> body = new TreeMap<>(rest);
+        body.put("metadata", metadata);
+        return body;
     }
 
     /** Creates an object. If this cluster already has it, resets the fields that the operator sets. */
@@ -93,41 +114,27 @@ public final class OwnedWriter {
         if (seen.isPresent()) {
             return applyOver(kind, name, seen.get(), body);
         }
-        return switch (create(kind, owner, name, body)) {
-            case Creation.Made _ -> new ActionResult.Applied();
-            case Creation.Existed(KubeObject object) when object.has(body) -> new ActionResult.AlreadyDone();
-            case Creation.Existed(KubeObject object) -> applyOver(kind, name, object.uid(), body);
-            case Creation.Failed(ActionResult result) -> result;
-        };
+        return create(kind, owner, name, body)
+                .asResult(object ->
+                        object.has(body) ? new ActionResult.AlreadyDone() : applyOver(kind, name, object.uid(), body));
     }
 
     /** Changes only the given fields, and only if the object still has the UID in {@code metadata}. */
     ActionResult merge(
-            ResourceKind kind,
-            ObjectName name,
-            String subresource,
-            SortedMap<String, Object> metadata,
-            Map<String, ?> rest) {
-        SortedMap<String, Object> body = new TreeMap<>(rest);
-        body.put("metadata", metadata);
-        return write(kind, name, body, () -> api.merge(kind.path(name) + subresource + MANAGER, body));
+            ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
+        Map<String, Object> body = withMetadata(rest, metadata);
+        Optional<String> before = knownVersion(kind, name);
+        return written(kind, name, body, before, api.merge(kind.path(name) + subresource + MANAGER, body));
     }
 
     /** Like {@link #merge}, but the result is {@code AlreadyDone} if the object is gone or has another version than {@code metadata}. */
     ActionResult mergeUnlessOvertaken(
-            ResourceKind kind,
-            ObjectName name,
-            String subresource,
-            SortedMap<String, Object> metadata,
-            Map<String, ?> rest) {
-        SortedMap<String, Object> body = new TreeMap<>(rest);
-        body.put("metadata", metadata);
+            ResourceKind kind, ObjectName name, String subresource, Map<String, Object> metadata, Map<String, ?> rest) {
+        Map<String, Object> body = withMetadata(rest, metadata);
         Optional<String> before = knownVersion(kind, name);
         Answer answer = api.merge(kind.path(name) + subresource + MANAGER, body);
         ActionResult result = written(kind, name, body, before, answer);
-        return answer instanceof Answer.Reply reply && (reply.conflict() || reply.notFound())
-                ? new ActionResult.AlreadyDone()
-                : result;
+        return answer.conflict() || answer.notFound() ? new ActionResult.AlreadyDone() : result;
     }
 
     /**
@@ -136,22 +143,18 @@ public final class OwnedWriter {
      */
     ActionResult resize(ObjectName pod, String version, Map<String, ?> container) {
         Map<String, Object> metadata = Map.of("resourceVersion", version);
-        SortedMap<String, Object> body =
-                new TreeMap<>(Map.of("metadata", metadata, "spec", Map.of("containers", List.of(container))));
+        Map<String, Object> body = Map.of("metadata", metadata, "spec", Map.of("containers", List.of(container)));
         Answer answer = api.mergeByName(ResourceKind.POD.path(pod) + "/resize" + MANAGER, body);
-        if (!(answer instanceof Answer.Reply reply)) {
-            return answer.asResult();
-        }
-        if (reply.conflict()) {
+        if (answer.conflict()) {
             fetch(ResourceKind.POD, pod);
             return new ActionResult.AlreadyDone();
         }
-        if (!reply.successful()) {
+        if (!answer.successful()) {
             return answer.asResult();
         }
-        mirror.of(ResourceKind.POD).written(reply.body(), System.nanoTime());
+        mirror.of(ResourceKind.POD).written(answer.body(), System.nanoTime());
         // Admission may have put the old size back, so that nothing has changed. The planner counts such tries.
-        return version.equals(reply.body().resourceVersion()) && PodSizing.asksFor(reply.body(), container)
+        return version.equals(answer.body().resourceVersion()) && PodSizing.asksFor(answer.body(), container)
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Applied();
     }
@@ -166,7 +169,7 @@ public final class OwnedWriter {
             ResourceKind kind, ObjectName name, String uid, String version, Map<String, ?> options) {
         Map<String, String> same = Map.of("uid", uid, "resourceVersion", version);
         Answer answer = sendDelete(kind, name, same, options);
-        if (answer instanceof Answer.Reply reply && reply.conflict()) {
+        if (answer.conflict()) {
             fetch(kind, name);
             return new ActionResult.AlreadyDone();
         }
@@ -184,16 +187,13 @@ public final class OwnedWriter {
     }
 
     private ActionResult deleted(ResourceKind kind, ObjectName name, String uid, Answer answer) {
-        if (!(answer instanceof Answer.Reply reply)) {
-            return answer.asResult();
-        }
-        if (reply.notFound() || reply.conflict()) {
+        if (answer.notFound() || answer.conflict()) {
             mirror.of(kind).knownGone(name, uid, System.nanoTime());
             return new ActionResult.AlreadyDone();
         }
-        if (reply.successful()) {
-            if (stays(reply.body(), kind)) {
-                mirror.of(kind).written(reply.body(), System.nanoTime());
+        if (answer.successful()) {
+            if (stays(answer.body(), kind)) {
+                mirror.of(kind).written(answer.body(), System.nanoTime());
             } else {
                 mirror.of(kind).knownGone(name, uid, System.nanoTime());
             }
@@ -208,17 +208,16 @@ public final class OwnedWriter {
     public Answer fetch(ResourceKind kind, ObjectName name) {
         Optional<String> known = mirror.of(kind).get(name).map(Cached::uid);
         Answer answer = api.get(kind.path(name));
-        if (answer instanceof Answer.Reply reply && reply.notFound()) {
+        if (answer.notFound()) {
             known.ifPresent(uid -> mirror.of(kind).knownGone(name, uid, System.nanoTime()));
         }
-        if (answer instanceof Answer.Reply reply
-                && reply.successful()
-                && (kind == ResourceKind.CLUSTER
+        boolean stored = kind == ResourceKind.CLAIM
+                ? VolumeClaimManifests.isWatched(answer.body())
+                : kind == ResourceKind.CLUSTER
                         || kind == ResourceKind.BACKUP
-                        || (kind == ResourceKind.CLAIM
-                                ? VolumeClaimManifests.isWatched(reply.body())
-                                : Cached.owner(reply.body()).isPresent()))) {
-            mirror.of(kind).seen(reply.body(), System.nanoTime());
+                        || Cached.owner(answer.body()).isPresent();
+        if (answer.successful() && stored) {
+            mirror.of(kind).seen(answer.body(), System.nanoTime());
         }
         return answer;
     }
@@ -228,18 +227,15 @@ public final class OwnedWriter {
      * gone stays in the mirror, so that the caller can remove it and report the change.
      */
     Stray reclaim(ResourceKind kind, ObjectName name, String uid) {
-        if (!(api.get(kind.path(name)) instanceof Answer.Reply reply)) {
-            return Stray.UNSETTLED;
+        Answer answer = api.get(kind.path(name));
+        if (!answer.successful()) {
+            return answer.notFound() ? Stray.GONE : Stray.UNSETTLED;
         }
-        if (!reply.successful()) {
-            return reply.notFound() ? Stray.GONE : Stray.UNSETTLED;
-        }
-        if (!reply.body().uid().equals(uid) || Cached.owner(reply.body()).isEmpty()) {
+        if (!answer.body().uid().equals(uid) || Cached.owner(answer.body()).isEmpty()) {
             return Stray.GONE;
         }
-        mirror.of(kind).seen(reply.body(), System.nanoTime());
-        SortedMap<String, Object> metadata =
-                new TreeMap<>(Map.of("uid", uid, "labels", Map.of(Markers.MANAGED_BY, Markers.OPERATOR)));
+        mirror.of(kind).seen(answer.body(), System.nanoTime());
+        Map<String, Object> metadata = Map.of("uid", uid, "labels", Map.of(Markers.MANAGED_BY, Markers.OPERATOR));
         return switch (merge(kind, name, "", metadata, Map.of())) {
             case ActionResult.Applied _, ActionResult.AlreadyDone _, ActionResult.Told _ -> Stray.RECLAIMED;
             case ActionResult.Rejected _, ActionResult.Unknown _ -> Stray.UNSETTLED;
@@ -281,16 +277,13 @@ public final class OwnedWriter {
     /** Finds out whose object has this name. */
     Creation existing(ResourceKind kind, ClusterDeclaration owner, ObjectName name) {
         Answer answer = fetch(kind, name);
-        if (!(answer instanceof Answer.Reply reply) || !reply.successful()) {
+        if (!answer.successful()) {
             return new Creation.Failed(result(kind, answer));
         }
-        boolean ours = Cached.owner(reply.body())
-                .filter(found -> found.uid().equals(owner.uid()))
-                .isPresent();
-        if (ours) {
-            return new Creation.Existed(reply.body());
+        if (Cached.isOwnedBy(answer.body(), owner.uid())) {
+            return new Creation.Existed(answer.body());
         }
-        return new Creation.Failed(leftOver(reply.body()) ? ownerless(kind, name) : foreign(kind, name));
+        return new Creation.Failed(leftOver(answer.body()) ? ownerless(kind, name) : foreign(kind, name));
     }
 
     /**
@@ -298,9 +291,8 @@ public final class OwnedWriter {
      * cluster deletion that kept the cluster's objects.
      */
     private static boolean leftOver(KubeObject object) {
-        KubeObject metadata = object.metadata();
-        return metadata.objects("ownerReferences").isEmpty()
-                && Markers.OPERATOR.equals(metadata.texts("labels").get(Markers.MANAGED_BY));
+        return object.metadata().objects("ownerReferences").isEmpty()
+                && Markers.OPERATOR.equals(object.labels().get(Markers.MANAGED_BY));
     }
 
     /**
@@ -310,14 +302,13 @@ public final class OwnedWriter {
     private ActionResult applyOver(ResourceKind kind, ObjectName name, String uid, Map<String, Object> body) {
         SortedMap<String, Object> metadata = new TreeMap<>(OwnedObjects.metadata(body));
         metadata.put("uid", uid);
-        SortedMap<String, Object> guarded = new TreeMap<>(body);
-        guarded.put("metadata", metadata);
-        return write(kind, name, body, () -> {
-            Answer answer = api.apply(kind.path(name) + MANAGER + "&force=true", guarded);
-            return answer instanceof Answer.Reply reply && reply.code() == UNPROCESSABLE
-                    ? api.merge(kind.path(name) + MANAGER, mergePatch(kind, guarded))
-                    : answer;
-        });
+        SortedMap<String, Object> guarded = withMetadata(body, metadata);
+        Optional<String> before = knownVersion(kind, name);
+        Answer answer = api.apply(kind.path(name) + MANAGER + "&force=true", guarded);
+        if (answer.code() == UNPROCESSABLE) {
+            answer = api.merge(kind.path(name) + MANAGER, mergePatch(kind, guarded));
+        }
+        return written(kind, name, body, before, answer);
     }
 
     /**
@@ -330,21 +321,10 @@ public final class OwnedWriter {
         if (kind == ResourceKind.DISRUPTION_BUDGET && body.get("spec") instanceof Map<?, ?> spec) {
             Map<Object, Object> budget = new HashMap<>(spec);
             // A null removes the field.
-            budget.put("maxUnavailable", Optional.empty().orElse(null));
+            budget.put("maxUnavailable", null);
             mergePatch.put("spec", budget);
         }
         return mergePatch;
-    }
-
-    /**
-     * Sends a write and stores the result in the mirror. If the object is gone or has changed, reads it again.
-     *
-     * @return {@code AlreadyDone} if the object's version stayed the same; {@code Rejected} if the API server accepted
-     *     the write but the object still lacks something in {@code asked}
-     */
-    private ActionResult write(ResourceKind kind, ObjectName name, Map<String, Object> asked, Supplier<Answer> call) {
-        Optional<String> before = knownVersion(kind, name);
-        return written(kind, name, asked, before, call.get());
     }
 
     /** Must be asked before a write, because the watch may bring the new version earlier than the answer does. */
@@ -352,20 +332,26 @@ public final class OwnedWriter {
         return mirror.of(kind).get(name).map(Cached::resourceVersion);
     }
 
+    /**
+     * Stores the answer to a write in the mirror. If the object is gone or has changed, reads it again.
+     *
+     * @return {@code AlreadyDone} if the object's version stayed the same; {@code Rejected} if the API server accepted
+     *     the write but the object still lacks something in {@code asked}
+     */
     private ActionResult written(
             ResourceKind kind, ObjectName name, Map<String, Object> asked, Optional<String> before, Answer answer) {
-        if (answer instanceof Answer.Reply reply && (reply.notFound() || reply.conflict())) {
+        if (answer.notFound() || answer.conflict()) {
             fetch(kind, name);
         }
-        if (!(answer instanceof Answer.Reply reply && reply.successful())) {
+        if (!answer.successful()) {
             return result(kind, answer);
         }
-        mirror.of(kind).written(reply.body(), System.nanoTime());
-        Optional<String> lost = KeptFields.whyNot(kind.kind() + " " + name.name(), asked, reply.body());
+        mirror.of(kind).written(answer.body(), System.nanoTime());
+        Optional<String> lost = KeptFields.whyNot(kind.kind() + " " + name.name(), asked, answer.body());
         if (lost.isPresent()) {
             return new ActionResult.Rejected(lost.get());
         }
-        return before.equals(Optional.of(reply.body().resourceVersion()))
+        return before.equals(Optional.of(answer.body().resourceVersion()))
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Applied();
     }
@@ -376,7 +362,7 @@ public final class OwnedWriter {
      */
     private static boolean stays(KubeObject body, ResourceKind kind) {
         KubeObject metadata = body.metadata();
-        boolean isObject = body.text("kind").equals(Optional.of(kind.kind()));
+        boolean isObject = body.hasText("kind", kind.kind());
         boolean graceful = metadata.number("deletionGracePeriodSeconds").orElse(0L) > 0;
         return isObject && body.terminating() && (graceful || metadata.fields().containsKey("finalizers"));
     }
@@ -389,7 +375,7 @@ public final class OwnedWriter {
         if (kind == ResourceKind.SECRET
                 && answer instanceof Answer.Reply reply
                 && !reply.successful()
-                && reply.code() != FORBIDDEN
+                && !reply.forbidden()
                 && !reply.notFound()) {
             String text = "the Secret was refused: " + reply.code() + " " + reply.reason();
             return reply.code() >= 500 ? new ActionResult.Unknown(text) : new ActionResult.Rejected(text);

@@ -22,31 +22,16 @@ final class PodCreation {
     /** A server is more important than its metrics. So a pod does without the exporter's file if that is missing, and is replaced later. */
     static Creation create(
             OwnedWriter writer, ClusterDeclaration owner, CreateMember member, Optional<VolumePods.Mount> mount) {
-        if (member.spec().server().exporter().isEmpty()) {
-            return pod(writer, owner, member, mount, false);
+        boolean logsIn;
+        if (member.spec().server().exporter().isPresent()) {
+            Answer answer = writer.fetch(ResourceKind.SECRET, Names.access(owner.key()));
+            if (!answer.conclusive()) {
+                return new Creation.Failed(answer.asResult());
+            }
+            logsIn = answer.body().at("data").text(AclFile.EXPORTER_PASSWORDS).isPresent();
+        } else {
+            logsIn = false;
         }
-        Answer answer = writer.fetch(ResourceKind.SECRET, Names.access(owner.key()));
-        if (!(answer instanceof Answer.Reply access && (access.successful() || access.notFound()))) {
-            return new Creation.Failed(answer.asResult());
-        }
-        return pod(
-                writer,
-                owner,
-                member,
-                mount,
-                access.body()
-                        .at("data")
-                        .text(AclFile.EXPORTER_PASSWORDS)
-                        .filter(text -> !text.isEmpty())
-                        .isPresent());
-    }
-
-    private static Creation pod(
-            OwnedWriter writer,
-            ClusterDeclaration owner,
-            CreateMember member,
-            Optional<VolumePods.Mount> mount,
-            boolean logsIn) {
         ObjectName name = Names.member(owner.key(), member.name());
         return withAllowedIds(fixedIds ->
                 writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, mount, fixedIds, logsIn)));

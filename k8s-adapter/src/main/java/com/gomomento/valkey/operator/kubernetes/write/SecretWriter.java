@@ -17,27 +17,17 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Writes the Secrets for the rotation of passwords and for TLS. */
-public final class SecretWriter {
+public record SecretWriter(OwnedWriter writer, Mirror mirror) {
     private static final int PASSWORD_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
-
-    private final OwnedWriter writer;
-    private final Mirror mirror;
-
-    public SecretWriter(OwnedWriter writer, Mirror mirror) {
-        this.writer = writer;
-        this.mirror = mirror;
-    }
 
     static Credentials randomCredentials(ClusterDeclaration owner) {
         return new Credentials(password(), password(), owner.rotation());
@@ -71,15 +61,16 @@ public final class SecretWriter {
         }
         ObjectName name = Names.credentials(owner.key());
         ActionResult deleted = delete(owner, name);
-        return deleted instanceof ActionResult.Applied
-                ? create(
-                        owner,
-                        name,
-                        OwnedObjects.credentials(owner, next),
-                        there -> there.terminating()
-                                ? OwnedWriter.terminating(ResourceKind.SECRET, name)
-                                : new ActionResult.AlreadyDone())
-                : deleted;
+        if (!(deleted instanceof ActionResult.Applied)) {
+            return deleted;
+        }
+        return create(
+                owner,
+                name,
+                OwnedObjects.credentials(owner, next),
+                there -> there.terminating()
+                        ? OwnedWriter.terminating(ResourceKind.SECRET, name)
+                        : new ActionResult.AlreadyDone());
     }
 
     /** Replaces all keys, and only those of the version that was decided on: the steps to a new CA must keep their order. */
@@ -88,29 +79,20 @@ public final class SecretWriter {
         Optional<String> version = mirror.secrets.get(name).map(Cached::resourceVersion);
         Map<String, Object> data = new HashMap<>();
         content.data().forEach((key, text) -> data.put(key, OwnedObjects.base64(text)));
-        return create(
-                owner,
-                name,
-                OwnedObjects.object(ResourceKind.SECRET, owner, name, Map.of("type", "Opaque", "data", data)),
-                there -> {
-                    if (!version.equals(Optional.of(there.resourceVersion()))) {
-                        return new ActionResult.AlreadyDone();
-                    }
-                    // A null removes the key.
-                    there.texts("data").keySet().forEach(key -> data.putIfAbsent(key, null));
-                    return writer.merge(
-                            ResourceKind.SECRET,
-                            name,
-                            "",
-                            new TreeMap<>(Map.of(
-                                    "uid",
-                                    there.uid(),
-                                    "resourceVersion",
-                                    there.resourceVersion(),
-                                    "labels",
-                                    Markers.labels(owner.key()))),
-                            Map.of("data", data));
-                });
+        Map<String, Object> secret =
+                OwnedObjects.object(ResourceKind.SECRET, owner, name, Map.of("type", "Opaque", "data", data));
+        return create(owner, name, secret, there -> {
+            if (!version.equals(Optional.of(there.resourceVersion()))) {
+                return new ActionResult.AlreadyDone();
+            }
+            // A null removes the key.
+            there.texts("data").keySet().forEach(key -> data.putIfAbsent(key, null));
+            Map<String, Object> metadata = Map.of(
+                    "uid", there.uid(),
+                    "resourceVersion", there.resourceVersion(),
+                    "labels", Markers.labels(owner.key()));
+            return writer.merge(ResourceKind.SECRET, name, "", metadata, Map.of("data", data));
+        });
     }
 
     private ActionResult create(
@@ -124,11 +106,7 @@ public final class SecretWriter {
                 && mirror.secrets.read(reply.body()).ownedBy(owner.uid())) {
             return ifThere.apply(reply.body());
         }
-        return switch (writer.create(ResourceKind.SECRET, owner, name, secret)) {
-            case Creation.Made _ -> new ActionResult.Applied();
-            case Creation.Existed(KubeObject there) -> ifThere.apply(there);
-            case Creation.Failed(ActionResult result) -> result;
-        };
+        return writer.create(ResourceKind.SECRET, owner, name, secret).asResult(ifThere);
     }
 
     private ActionResult delete(ClusterDeclaration owner, ObjectName name) {

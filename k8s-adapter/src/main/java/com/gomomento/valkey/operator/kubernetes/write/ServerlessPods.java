@@ -27,11 +27,7 @@ final class ServerlessPods {
                 owner,
                 cluster -> PodCreation.withAllowedIds(fixedIds -> writer.create(
                         ResourceKind.MOVER, cluster, name, template.pod(cluster, sizes.resources(), fixedIds))));
-        ActionResult result = switch (creation) {
-            case Creation.Made _ -> new ActionResult.Applied();
-            case Creation.Existed _ -> new ActionResult.AlreadyDone();
-            case Creation.Failed(ActionResult failure) -> failure;
-        };
+        ActionResult result = creation.asResult(_ -> new ActionResult.AlreadyDone());
         Optional<PodSizes> others =
                 result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();
         return others.map(next -> create(writer, owner, name, next, template)).orElse(result);

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.kubernetes.write;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -20,7 +19,6 @@ import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
-import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumePods;
@@ -29,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -37,35 +34,12 @@ import java.util.function.Predicate;
  * Writes the claims of members, and the pods that read them. A claim may have no owner, so each change of one names the version that was
  * seen.
  */
-public final class VolumeWriter {
-
-    private final ApiServer api;
-    private final Mirror mirror;
-    private final OwnedWriter writer;
-    private final MoverImage image;
-
-    public VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, MoverImage image) {
-        this.api = api;
-        this.mirror = mirror;
-        this.writer = writer;
-        this.image = image;
-    }
+public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, MoverImage image) {
 
     public ActionResult run(ClusterDeclaration owner, VolumeAction action) {
         return switch (action) {
             case VolumeAction.Mark mark -> mark(owner, mark);
-            case VolumeAction.Grow grow ->
-                change(
-                        owner,
-                        grow.volume(),
-                        Map.of(
-                                "annotations",
-                                Map.of(
-                                        VolumeNotes.RESIZED_AT,
-                                        Long.toString(grow.at().getEpochSecond()))),
-                        Map.of("spec", Map.of("resources", VolumeClaimManifests.request(grow.size()))),
-                        now -> now.requestedBytes()
-                                >= Storage.bytes(grow.size()).orElse(0L));
+            case VolumeAction.Grow grow -> grow(owner, grow);
             case VolumeAction.Delete(Volume volume, List<NodeName> _) ->
                 writer.deleteUnchanged(
                         ResourceKind.CLAIM, name(owner, volume.name()), volume.uid(), volume.version(), Map.of());
@@ -89,12 +63,9 @@ public final class VolumeWriter {
     Optional<ActionResult> create(
             ClusterDeclaration owner, CreateMember member, String claim, MemberVolume.Empty volume) {
         ObjectName name = name(owner, claim);
-        Answer answer = api.post(
-                ResourceKind.CLAIM.path(name.namespace()) + OwnedWriter.MANAGER,
-                NewObjectMetadata.on(
-                        ObjectRef.Kind.CLAIM, owner, VolumeClaimManifests.claim(owner, member, name, volume)));
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            mirror.claims.written(reply.body(), System.nanoTime());
+        Map<String, Object> manifest = VolumeClaimManifests.claim(owner, member, name, volume);
+        Answer answer = writer.post(ResourceKind.CLAIM, owner, name.namespace(), manifest);
+        if (answer.successful()) {
             return Optional.empty();
         }
         // Admission comes before the check of the name. So a quota that this very claim has filled refuses it, too.
@@ -115,20 +86,28 @@ public final class VolumeWriter {
         ObjectName name = name(owner, claim);
         Map<String, String> labels = Markers.labels(owner.key(), shard);
         Answer answer = writer.fetch(ResourceKind.CLAIM, name);
-        if (answer instanceof Answer.Reply reply
-                && reply.successful()
-                && !reply.body().metadata().has(Map.of("labels", labels))) {
-            if (!VolumeClaimManifests.isUsedBy(reply.body(), owner.uid())) {
+        if (answer.successful() && !answer.body().metadata().has(Map.of("labels", labels))) {
+            if (!VolumeClaimManifests.isUsedBy(answer.body(), owner.uid())) {
                 return new Decoded.Unusable<>(ResourceKind.CLAIM.kind() + " " + claim
                         + " is the volume of a member, but lacks the labels of this cluster; put them back");
             }
             // Kubernetes' controllers write to claims, too, so this names the UID and not the version.
-            answer = patch(name, Map.of("uid", reply.body().uid(), "labels", labels), Map.of());
+            answer = patch(name, Map.of("uid", answer.body().uid(), "labels", labels), Map.of());
         }
-        return answer instanceof Answer.Reply reply && (reply.successful() || reply.notFound())
-                ? new Decoded.Usable<>(Optional.of(reply.body()).filter(_ -> reply.successful()))
+        return answer.conclusive()
+                ? new Decoded.Usable<>(answer.successful() ? Optional.of(answer.body()) : Optional.empty())
                 : new Decoded.Unusable<>(
                         ResourceKind.CLAIM.kind() + " " + claim + " can't be read or labelled: " + answer.words());
+    }
+
+    private ActionResult grow(ClusterDeclaration owner, VolumeAction.Grow grow) {
+        String resizedAt = Long.toString(grow.at().getEpochSecond());
+        return change(
+                owner,
+                grow.volume(),
+                Map.of("annotations", Map.of(VolumeNotes.RESIZED_AT, resizedAt)),
+                Map.of("spec", Map.of("resources", VolumeClaimManifests.request(grow.size()))),
+                now -> now.requestedBytes() >= Storage.bytes(grow.size()).orElse(0L));
     }
 
     private ActionResult mark(ClusterDeclaration owner, VolumeAction.Mark mark) {
@@ -164,29 +143,28 @@ public final class VolumeWriter {
         Map<String, Object> guarded = new TreeMap<>(metadata);
         guarded.put("resourceVersion", volume.version());
         Answer answer = patch(name, guarded, rest);
-        if (answer instanceof Answer.Reply reply && (reply.conflict() || reply.notFound())) {
+        if (answer.conflict() || answer.notFound()) {
             writer.fetch(ResourceKind.CLAIM, name);
             return new ActionResult.AlreadyDone();
         }
-        if (!(answer instanceof Answer.Reply reply && reply.successful())) {
+        if (!answer.successful()) {
             return answer.asResult();
         }
-        if (Mirror.readable(VolumeClaimManifests.read(reply.body()).volume())
+        if (Mirror.readable(VolumeClaimManifests.read(answer.body()).volume())
                 .filter(kept)
                 .isEmpty()) {
             return new ActionResult.Rejected(ResourceKind.CLAIM.kind() + " " + name.name() + OwnedWriter.UNDONE);
         }
-        return reply.body().resourceVersion().equals(volume.version())
+        return answer.body().resourceVersion().equals(volume.version())
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Applied();
     }
 
     private Answer patch(ObjectName name, Map<String, Object> metadata, Map<String, Object> rest) {
-        SortedMap<String, Object> body = new TreeMap<>(rest);
-        body.put("metadata", metadata);
+        Map<String, Object> body = OwnedWriter.withMetadata(rest, metadata);
         Answer answer = api.mergeByName(ResourceKind.CLAIM.path(name) + OwnedWriter.MANAGER, body);
-        if (answer instanceof Answer.Reply reply && reply.successful()) {
-            mirror.claims.written(reply.body(), System.nanoTime());
+        if (answer.successful()) {
+            mirror.claims.written(answer.body(), System.nanoTime());
         }
         return answer;
     }

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts together all that a step knows of a cluster: the mirror's objects, and what is read by its name. */
+/** Builds the snapshot of a cluster from the mirror's objects, and from the Secrets and the Namespace that are read by name. */
 record Snapshots(
         ApiServer api,
         Mirror mirror,
@@ -76,7 +76,7 @@ record Snapshots(
         };
     }
 
-    /** Adds what is read by its name: the cluster's Secrets, and the labels of its namespace. */
+    /** Adds the cluster's Secrets and the labels of its namespace, which are not in the mirror. */
     Decoded<Catalog> complete(Catalog catalog, ClusterDeclaration cluster) {
         if (!Restrictions.needLabels(cluster, catalog)) {
             return secrets.addTo(catalog, cluster);

@@ -72,7 +72,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     /**
-     * Creates a port that lets its owner take part when a held connection ends.
+     * Creates a port with a hook around the work that follows when a primary closes its held connection.
      *
      * @param clock gives samples their time
      * @param onHangUp must run the work that it is given for a cluster, for instance inside a span of the log
@@ -222,8 +222,8 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     }
 
     /**
-     * Runs one action, within the limit of lines, because each action first reads {@code CLUSTER NODES}. There can be
-     * thousands of actions, for instance when each of many members has to forget many nodes.
+     * Runs one action, within its namespace's limit for lines of {@code CLUSTER NODES}, because each action first reads those. There can be thousands
+     * of actions, for instance when each of many members has to forget many nodes.
      */
     private ActionResult run(SortedMap<NodeName, Target> targets, ValkeyAction action) {
         Target target = targets.get(action.node());

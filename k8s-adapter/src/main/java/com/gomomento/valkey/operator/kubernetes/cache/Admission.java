@@ -16,27 +16,27 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** Decides which objects of one kind the mirror keeps, and notes the {@link Gaps} that this leaves. Its cache guards it. */
+/** Decides which objects of one kind the mirror keeps, and notes the {@link Gaps} that this leaves. Its {@link KindCache} synchronizes all calls. */
 public final class Admission {
 
     /** A cluster of 500 members that are all replaced at once stays below this. */
     public static final int MOST_PER_CLUSTER = 1100;
 
-    /** The threads of a cluster, and what its steps remember. */
+    /** The bytes for the threads of a cluster, and for what its steps remember. */
     private static final int PER_CLUSTER = 16 << 10;
 
-    /** The plan for a member that a cluster asks for, whether or not it exists. */
+    /** The bytes of the plan for each member that the spec asks for, whether or not the member exists. */
     private static final int PER_DECLARED_MEMBER = 2 << 10;
 
-    /** The rules of a role, written out for one permission. */
+    /** The bytes of a ValkeyRole's rules, expanded for one permission. */
     private static final int PER_PERMISSION = 1 << 10;
 
-    /** The connection to a pod's server, and its report. */
+    /** The bytes of the connection to a pod's server, and of the server's report. */
     private static final int PER_POD = 4 << 10;
 
     private static final int PER_SLOT = 256;
 
-    /** Steps hold what a cluster and its Secrets say in further forms, such as resolved and parsed. */
+    /** Steps keep further copies of a cluster's spec and Secrets, for instance in resolved and parsed form. */
     private static final int COPIES = 2;
 
     private final ResourceKind kind;
@@ -46,7 +46,7 @@ public final class Admission {
     private final Map<ObjectName, Charge> charges = new HashMap<>();
 
     /**
-     * The most that steps have ever copied of an object, by its account and name. They remember the last usable spec, passwords and
+     * The largest size that the copies of an object have ever had, by its account and name. Steps remember the last usable spec, passwords and
      * certificates. So this charge outlives the object, and ends with its cluster.
      */
     private final Map<Copy, Charge> copies = new HashMap<>();
@@ -143,7 +143,7 @@ public final class Admission {
         });
     }
 
-    /** Books the small rest of a cluster that has outgrown its budget. It may exceed the budget, so that its status is written. */
+    /** Books a cluster that has outgrown its budget and was stripped of its spec. This may exceed the budget, so that the status can be written. */
     void keepAnyway(Cached<?> cluster) {
         release(cluster.name());
         Charge charge =

@@ -31,7 +31,7 @@ public final class Budgets {
         }
     }
 
-    /** How full the budgets may get. The steps leave room to repair what already runs. */
+    /** How full the budgets may get. The lower ranks leave room to repair the clusters that already run. */
     public enum Rank {
         /** A cluster that never served. */
         NEWCOMER(75),

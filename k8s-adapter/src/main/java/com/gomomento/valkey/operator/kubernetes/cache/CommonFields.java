@@ -22,7 +22,7 @@ public record CommonFields(
     private static final CommonFields NONE =
             new CommonFields(Marks.NONE, Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** Returns it; empty for most objects, which then take no memory for it. */
+    /** Reads the fields; empty for most objects, which then take no memory for them. */
     static Optional<CommonFields> of(ResourceKind kind, KubeObject object) {
         if (kind == ResourceKind.CLUSTER) {
             Instant createdAt = Leftovers.createdAt(object.metadata());

@@ -5,13 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The objects of one kind that were deleted lately, so that late news don't bring them back. Its cache guards it. */
+/**
+ * The objects of one kind that were deleted lately, so that a late event or answer doesn't bring them back. Its {@link KindCache} synchronizes all
+ * calls.
+ */
 final class Deletions {
 
     /** Longer than any answer or event can be late. By then the watch has listed all objects again. */
     private static final long REMEMBER_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** Bounds what a flood of deletions leaves behind. */
+    /** Limits the memory that a flood of deletions takes. */
     private static final int MOST = 10_000;
 
     /**

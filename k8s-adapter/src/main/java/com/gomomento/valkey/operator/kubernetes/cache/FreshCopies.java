@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Lists a cluster's claims and ValkeyBackups past the watches. A watch may be late, and its silence must not pass for a loss of data. */
+/** Lists a cluster's claims and ValkeyBackups directly from the API server. A watch may be late, and that must not be taken for a loss of data. */
 public record FreshCopies(ApiServer api, Mirror mirror) {
 
-    /** Stores all from which a lost shard of this cluster could come back. Returns false if the mirror may still lack something. */
+    /** Stores the claims and backups from which a lost shard could be restored. Returns false if the mirror may still lack one of them. */
     public boolean read(ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
         Optional<ClusterStatus> status = mirror.clusters

@@ -54,7 +54,7 @@ public final class Gaps {
         return all;
     }
 
-    /** Ends the gaps that a whole list of the namespace, requested at this time, has not renewed. */
+    /** Ends the gaps that are older than a complete list of the namespace. {@code asked} is when that list was requested. */
     public synchronized void listed(String namespace, long asked) {
         clusters.computeIfPresent(namespace, (_, marks) -> {
             marks.values().removeIf(mark -> mark.at() - asked < 0);

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Finds the objects of one kind by a key, without a scan. A key counts within its namespace, because an owner reference may name the UID
- * of a cluster in another one. Its cache guards it.
+ * Finds the objects of one kind by a key, without a scan. A key counts within its namespace, because an owner reference may name the UID of a cluster
+ * in another one. Its {@link KindCache} synchronizes all calls.
  */
 final class Index<T> {
 

@@ -379,7 +379,8 @@ public final class KindCache<T> {
                 since.remove(identity(before.object()));
             }
         }
-        // The time is taken after the entry is there. So whoever has missed the entry did so before that time.
+        // The time is taken again after the entry is there. So a thread that has missed the entry did so before that
+        // time.
         if (since.putIfAbsent(identity(object), System.nanoTime()) == null) {
             since.put(identity(object), System.nanoTime());
         }

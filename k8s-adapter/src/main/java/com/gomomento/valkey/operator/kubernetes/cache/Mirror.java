@@ -156,7 +156,7 @@ public final class Mirror {
         machinesByName = Optional.empty();
     }
 
-    /** The clusters with a pod on this machine. */
+    /** The clusters with a pod on this Kubernetes node. */
     public List<ClusterKey> tenantsOf(String machine) {
         return pods.all().stream()
                 .filter(pod -> pod.value() instanceof Decoded.Usable<PodView>(PodView view)
@@ -196,7 +196,7 @@ public final class Mirror {
 
     /** Returns the catalog. All steps share one copy until an object of it changes. */
     public Catalog catalog() {
-        // Counted first, so that a copy is never older than its number says.
+        // The changes are counted first, so that a copy is never older than its count says.
         long changes = configs.changes() + images.changes() + roles.changes();
         CatalogCopy copy = catalog;
         if (copy.changes != changes) {

@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  */
 public final class Observer {
 
-    /** The status names so many disruption budgets of other people. */
+    /** The status names at most this many PodDisruptionBudgets that the operator did not create. */
     private static final int MOST_OTHER_BUDGETS = 10;
 
     private final Mirror mirror;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Tells which StorageClasses retain their disks. That is only for advice, so the operator does without the right to read them. */
+/** Tells which StorageClasses retain their disks. That is only for advice, so the operator also works without the RBAC right to read them. */
 public final class StorageClasses {
 
     /** A {@code reclaimPolicy} changes only if its StorageClass is created again. */

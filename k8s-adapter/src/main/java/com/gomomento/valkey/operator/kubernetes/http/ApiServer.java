@@ -37,7 +37,7 @@ public final class ApiServer implements AutoCloseable {
     /** With more parallel calls, the JDK's HTTP client runs out of streams and the heap out of memory. */
     private static final int CALLS_IN_FLIGHT = 32;
 
-    /** So a namespace with slow or large answers leaves most calls to the others. Kinds without a namespace count as one. */
+    /** This leaves most calls to other namespaces if one has slow or large answers. Cluster-scoped kinds count as one namespace. */
     static final int CALLS_PER_NAMESPACE = 12;
 
     private static final String JSON = "application/json";

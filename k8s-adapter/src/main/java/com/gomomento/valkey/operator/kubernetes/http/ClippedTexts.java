@@ -63,7 +63,7 @@ final class ClippedTexts extends InputStream {
         return end - offset;
     }
 
-    /** Passes over bytes that change nothing but the length, as most do. Returns the place of the first other one, at most {@code last}. */
+    /** Skips the bytes that change no state but the length, as most do. Returns the index of the first other byte, at most {@code last}. */
     private int skipPlain(byte[] bytes, int from, int last) {
         if (afterBackslash || hexDigits > 0) {
             return from;

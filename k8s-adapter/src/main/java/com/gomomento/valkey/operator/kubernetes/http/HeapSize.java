@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Estimates how many bytes of heap a value takes. It walks the value itself, so a new field counts without further ado. */
+/** Estimates how many bytes of heap a value takes. It walks the value itself, so a new field is counted automatically. */
 public final class HeapSize {
 
     /** An object without its content. */

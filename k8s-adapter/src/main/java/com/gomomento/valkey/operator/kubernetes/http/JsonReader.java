@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 /**
- * Reads Kubernetes objects into maps and lists while they arrive, within the limits of an {@link DecodeLimits}. No valid JSON makes
- * it fail, because one object would then hide the objects of all namespaces. A field such as {@code spec.acl} that is too large
- * is left out as a whole, and {@link KubeObject#leftOut} names it.
+ * Reads Kubernetes objects into maps and lists while they arrive, within the limits of {@link DecodeLimits}. No valid JSON makes it fail, because one
+ * object would then hide the objects of all namespaces. A field such as {@code spec.acl} that is too large is left out as a whole, and
+ * {@link KubeObject#leftOut} names it.
  */
 public final class JsonReader implements AutoCloseable {
 
@@ -34,7 +34,7 @@ public final class JsonReader implements AutoCloseable {
     private static final int LONGEST_NAME = 320;
     private static final int LONGEST_SHARED_NAME = 64;
 
-    /** Without it, {@link String#intern} takes a quarter of the time of reading. */
+    /** A cache of interned names. Without it, {@link String#intern} takes a quarter of the time of reading. */
     private static final AtomicReferenceArray<String> RECENT_NAMES = new AtomicReferenceArray<>(4096);
 
     /** Jackson's table of names would keep whatever names it has met, and its limits would end the whole answer. */
@@ -52,7 +52,7 @@ public final class JsonReader implements AutoCloseable {
     private final ClippedTexts texts;
     private final JsonParser parser;
 
-    /** What the present field may still take of the heap. Below zero, its rest is skipped. */
+    /** How many bytes of heap the current field may still take. Below zero, the rest of the field is skipped. */
     private long room;
 
     /** The answer came whole, but it is not what the API server sends. The message quotes none of it. */
@@ -232,7 +232,7 @@ public final class JsonReader implements AutoCloseable {
         return list;
     }
 
-    /** Thousands of objects have the same few names. */
+    /** Returns the current field's name, interned, because thousands of objects have the same few names. */
     private String name() throws IOException {
         String name = parser.currentName();
         if (name.length() > LONGEST_SHARED_NAME) {

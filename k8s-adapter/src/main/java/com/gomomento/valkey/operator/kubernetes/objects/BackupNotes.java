@@ -55,7 +55,8 @@ public final class BackupNotes {
         if (!restored || (hasStatus && !backup.status().equals(UNKNOWN))) {
             return with(backup, backup.keep(), backup.status(), new Backup.Note(Optional.empty(), !backup.isGood()));
         }
-        // Its name may be all that tells of good files, so it does not go with the other failed backups.
+        // Its name may be the only record of good files in the store, so it is not deleted with the other failed
+        // backups.
         return with(
                 backup,
                 backup.keep().or(() -> Optional.of(true)),
@@ -63,7 +64,7 @@ public final class BackupNotes {
                 new Backup.Note(Optional.empty(), hasStatus));
     }
 
-    /** Returns the backup as its annotation has it. Empty if that was copied from one with another name, or can't be read. */
+    /** Returns the backup as its annotation has it. Empty if the annotation was copied from another backup, or can't be read. */
     private static Optional<Backup> noted(KubeObject object) {
         try {
             String text = object.metadata().at("annotations").text(ANNOTATION).orElse("{}");

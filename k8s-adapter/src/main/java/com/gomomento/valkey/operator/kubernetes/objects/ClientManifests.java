@@ -115,7 +115,7 @@ public final class ClientManifests {
         return spec;
     }
 
-    /** A server announces one port, so that must be the one on which Kubernetes nodes listen. */
+    /** A server announces only one port, so a Service's {@code nodePort} must equal its {@code port}. */
     private static boolean announcesNodePorts(ServiceName name, ServiceOptions.Type type) {
         return name == ServiceName.EXTERNAL && type == ServiceOptions.Type.NODE_PORT;
     }

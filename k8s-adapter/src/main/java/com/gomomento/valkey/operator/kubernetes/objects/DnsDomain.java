@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The DNS domain of this Kubernetes. No API tells it, but kubelets write it into each pod's {@code resolv.conf}. */
+/** The DNS domain of this Kubernetes cluster. No API returns it, but kubelets write it into each pod's {@code resolv.conf}. */
 final class DnsDomain {
     private static final Pattern SERVICES =
             Pattern.compile("(?m)^search[ \\t]+[^.\\s]+\\.svc\\.(\\S+?)\\.?[ \\t]+svc\\.\\1");

@@ -73,7 +73,7 @@ final class ExporterContainer {
     private static List<Map<String, Object>> environment(Exporter exporter, ClusterSpec spec, boolean logsIn) {
         List<Map<String, Object>> variables = new ArrayList<>(List.of(
                 variable("REDIS_ADDR", ExporterLogins.address(spec.endpoint(), spec.key())),
-                // Otherwise a caller could name any server there, and the exporter would send it the password.
+                // Otherwise a caller of /scrape could name any server, and the exporter would send it the password.
                 variable("REDIS_EXPORTER_DISABLE_SCRAPE_ENDPOINT", "true")));
         if (spec.endpoint().tls().isPresent()) {
             // The exporter reads these for each scrape. It always has a certificate, because clientAuth changes while

@@ -62,7 +62,7 @@ public final class Leftovers {
         return object.metadata().at("annotations").text(ClusterNote.ANNOTATION).flatMap(ClusterNote::parse);
     }
 
-    /** Returns when an object was created. */
+    /** Returns when an object was created; the epoch if that can't be read. */
     public static Instant createdAt(KubeObject metadata) {
         try {
             return metadata.time("creationTimestamp").orElse(Instant.EPOCH);

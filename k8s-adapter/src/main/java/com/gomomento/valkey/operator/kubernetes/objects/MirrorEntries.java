@@ -55,7 +55,7 @@ public final class MirrorEntries {
             List<String> finalizers,
             Optional<String> unreadUsers) {
 
-        /** Returns the little that is needed to write the cluster's status. Nothing else may be decided from it. */
+        /** Returns a copy with only what is needed to write the cluster's status. Nothing else may be decided from it. */
         public ClusterSeen withoutSpec() {
             Map<String, Object> content = new HashMap<>(resource.content());
             content.put("spec", Map.of("configRef", "unread", "shards", 1));
@@ -96,7 +96,7 @@ public final class MirrorEntries {
             Optional<Rotation> rotation,
             Optional<MountedCertificates> certificates) {}
 
-    /** The {@code valkey.conf} in a ConfigMap, or what it tells applications. */
+    /** A ConfigMap. It has either {@code valkey.conf} or the connection details for applications. */
     public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManifests.Read> forClients) {}
 
     /**
@@ -104,7 +104,7 @@ public final class MirrorEntries {
      *
      * @param upToDate whether it is the headless Service as the operator would create it now
      * @param namesUnready {@code publishNotReadyAddresses}
-     * @param forClients what it is, if it is one of the others
+     * @param forClients its content, if it is one of the Services for clients
      */
     public record ServiceSeen(boolean upToDate, boolean namesUnready, Optional<ClientManifests.Read> forClients) {}
 

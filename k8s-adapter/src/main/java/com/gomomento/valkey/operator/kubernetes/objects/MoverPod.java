@@ -31,7 +31,7 @@ public final class MoverPod {
     /** Annotation: {@code true} once the user asks for the cut-over. The kubelet shows it to the mover as a file. */
     public static final String CUT_OVER = Markers.PREFIX + "cut-over";
 
-    /** Label: the cluster's name. Many selectors take every pod with the usual label for a server. */
+    /** Label: the cluster's name. The usual label is left out, because many selectors take every pod with it for a server. */
     static final String MOVER_OF = Markers.PREFIX + "mover-of";
 
     static final String CUT_OVER_FILE = "cut-over";
@@ -88,7 +88,7 @@ public final class MoverPod {
                 Map.of(TASK, files.task(), TOKEN, task.token(), SOURCES, sources(task), CUT_OVER, "false"));
     }
 
-    /** Returns a pod with this spec that the watch of movers reports. It has the user's labels and annotations, and these notes. */
+    /** Returns a pod with this spec and the label of movers. It has the user's labels and annotations, and {@code notes} as further annotations. */
     static Map<String, Object> around(
             Map<String, Object> spec,
             ClusterDeclaration owner,
@@ -116,7 +116,7 @@ public final class MoverPod {
         return OwnedObjects.withMarks(pod, labels, annotations);
     }
 
-    /** Users set {@code livenessProbe} if a policy demands probes. These pods have no port and end by themselves, so theirs never run. */
+    /** Adds probes that never run. Users set {@code livenessProbe} if a policy demands probes, but these pods have no port and end by themselves. */
     private static List<Map<Object, Object>> withProbes(List<?> containers) {
         Map<String, Object> never = Map.of("tcpSocket", Map.of("port", 1), "initialDelaySeconds", Integer.MAX_VALUE);
         return containers.stream()

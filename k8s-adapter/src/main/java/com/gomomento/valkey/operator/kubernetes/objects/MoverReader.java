@@ -36,7 +36,7 @@ public final class MoverReader {
     /** A pod with the label of movers. It moves data or reads a volume, or neither if the operator can't have made it. */
     public record Seen(Optional<Mover> mover, Optional<VolumeReader> reader) {}
 
-    /** Reads such a pod. */
+    /** Reads a pod with the label of movers. */
     public static Seen read(KubeObject pod) {
         return new Seen(mover(pod), ReaderPods.read(pod));
     }

@@ -69,7 +69,7 @@ public final class Names {
         return new ObjectName(key.namespace(), key.name() + "-" + user.purpose());
     }
 
-    /** The Secret with that pod's password. Users tend to call their own Secret {@code {cluster}-backup}. */
+    /** The Secret with the mover's password. Users tend to call their own Secret {@code {cluster}-backup}. */
     public static ObjectName moverLogin(ClusterKey key, MoverUser user) {
         return new ObjectName(key.namespace(), mover(key, user).name() + "-mounted");
     }

@@ -12,12 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Gives a new object the cluster's common labels and annotations, so that admission policies find them from its first moment. */
+/** Gives a new object the cluster's common labels and annotations, so that admission policies already see them at its creation. */
 public final class NewObjectMetadata {
 
     private NewObjectMetadata() {}
 
-    /** Returns a copy of the manifest with them, and with the hints for other tools. */
+    /** Returns a copy of the manifest with the common labels and annotations, and with the hints for other tools. */
     public static Map<String, Object> on(ObjectRef.Kind kind, ClusterDeclaration owner, Map<String, ?> manifest) {
         KubeObject before = new KubeObject(new TreeMap<>(manifest)).metadata();
         SortedMap<String, String> labels = before.texts("labels");

@@ -27,7 +27,9 @@ final class PodPlacement {
 
     private static final int CLUSTER_WEIGHT = 5;
 
-    /** A new replica on a Kubernetes node without primaries can take one over later. Elsewhere it would have to be copied once more. */
+    /**
+     * A new replica on a Kubernetes node without primaries can be promoted later. Elsewhere, spreading the primaries would take another full sync.
+     */
     private static final int PRIMARY_WEIGHT = 10;
 
     private PodPlacement() {}
@@ -121,7 +123,7 @@ final class PodPlacement {
         return labels;
     }
 
-    /** The pod that reads a volume needs no distance from other pods. It runs where the server may, because it binds a restored claim. */
+    /** The pod that reads a volume needs no anti-affinity. It runs only where the server may run, because it binds a restored claim. */
     static Map<String, Object> affinityOfReader(Placement placement) {
         List<List<Map<String, Object>>> ofUser = placement.requiredOfMachines().isEmpty()
                 ? List.of(List.of())

@@ -37,7 +37,7 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
 
     /** Returns the sizes of a mover. What the user has set is never changed. */
     public static PodSizes ofMover(MoverTask task, MoverResources asked) {
-        // It holds one value at a time, and no value is larger than its server.
+        // A mover holds one value at a time, and no value is larger than the memory of its server.
         long value = task.servers().stream()
                 .flatMap(servers -> servers.shards().stream())
                 .mapToLong(shard -> shard.primary().memoryLimitBytes())
@@ -67,7 +67,10 @@ public record PodSizes(List<Amount> cpu, List<Amount> memory) {
                 amounts(List.of(Amount.fixed("128Mi")), List.of(), server.map(Resources::memory)));
     }
 
-    /** After the preferred amounts come the fixed ones, the largest first. A server's is the last if it is more than the pod can use. */
+    /**
+     * Returns the preferred amounts, then the fixed ones from the largest down. The list ends with a server's amount, even if that is more than the
+     * pod can use.
+     */
     private static List<Amount> amounts(List<Amount> preferred, List<String> fixed, Optional<String> ofServer) {
         String server = ofServer.orElse(Resources.NONE);
         boolean useful = amount(server).compareTo(amount(preferred.getFirst().limit())) <= 0;

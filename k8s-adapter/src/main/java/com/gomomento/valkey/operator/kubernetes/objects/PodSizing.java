@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads how much CPU and memory a running server may use, and how far a change of that has come. */
+/** Reads the CPU and memory limits of a running server, and the progress of an in-place resize. */
 public final class PodSizing {
 
     private static final BigDecimal MOST = BigDecimal.valueOf(1L << 50);

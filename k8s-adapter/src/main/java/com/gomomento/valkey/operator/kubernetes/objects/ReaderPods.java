@@ -8,12 +8,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reads the pod that reads a volume. */
+/** Decodes the state and the result of the pod that reads a volume. */
 final class ReaderPods {
 
     private ReaderPods() {}
 
-    /** Returns the reader; empty if the pod is none. */
+    /** Returns empty if the pod does not read a volume. */
     static Optional<VolumeReader> read(KubeObject pod) {
         if (!VolumePods.PURPOSE.equals(pod.labels().get(ResourceKind.MOVER_LABEL))) {
             return Optional.empty();
@@ -48,7 +48,7 @@ final class ReaderPods {
                 .map(MoverReader::clipped);
     }
 
-    /** A failure is put on one line, so that it can't pass for a reading. */
+    /** A failure is put on one line, so that it can't be taken for the report of a volume. */
     private static Optional<String> result(KubeObject status, KubeObject ended) {
         Optional<String> message = ended.text("message").filter(text -> !text.isBlank());
         Optional<Long> code = ended.number("exitCode");

@@ -56,7 +56,10 @@ public final class VolumeClaimManifests {
         return Map.of("requests", Map.of("storage", size));
     }
 
-    /** The cluster is not the controller. An object can have only one, and another tool may be that of a retained claim. */
+    /**
+     * Returns an owner reference without {@code controller}. An object can have only one controller, and that of a retained claim may be another
+     * tool.
+     */
     public static Map<String, Object> ownerReference(ClusterDeclaration owner) {
         Map<String, Object> reference = new TreeMap<>(OwnedObjects.ownerReference(owner));
         reference.remove("controller");

@@ -32,7 +32,7 @@ public final class VolumePods {
     private static final String LOAD_DIR = "/etc/valkey/load";
     private static final String USERS_FOR_LOAD = LOAD_DIR + "/" + Names.USERS_KEY;
 
-    /** The least with which the program is tested. A JVM needs most of it for itself. */
+    /** The least memory with which the program is tested. A JVM needs most of it for itself. */
     private static final String LEAST_MEMORY = "96Mi";
 
     private static final int READER_GRACE_SECONDS = 1;
@@ -80,8 +80,9 @@ public final class VolumePods {
     }
 
     /**
-     * It has the server's resources, which the scheduler reserves anyway and which every LimitRange of the namespace allows. So the pod
-     * also keeps its QoS class. A quota would count more for the whole life of the pod, and leave too little for the other servers.
+     * The init container has the server's resources, which the scheduler reserves anyway and which every LimitRange of the namespace allows. So the
+     * pod also keeps its QoS class. If it asked for more, a quota would count that for the whole life of the pod, and leave too little for the other
+     * servers.
      */
     private static Map<String, Object> preparer(CreateMember member, String image) {
         Resources server = member.spec().server().resources();

@@ -47,7 +47,7 @@ final class BackupFields {
 
     private BackupFields() {}
 
-    /** A schedule or an age that can't be read is left out and told, so that the cluster is looked after all the same. */
+    /** A schedule or an age that can't be read is left out and reported, so that the cluster is still reconciled. */
     static Optional<BackupSpec> backup(Fields spec) {
         if (!spec.has("backup")) {
             return Optional.empty();

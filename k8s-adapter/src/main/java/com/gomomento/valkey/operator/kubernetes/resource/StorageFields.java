@@ -16,7 +16,7 @@ final class StorageFields {
 
     private StorageFields() {}
 
-    /** A field that can't be read is an error. Left out, it would read as the wish to remove the volumes. */
+    /** A field that can't be read is an error. If it were left out, the spec would ask to remove the volumes. */
     static Optional<Storage> of(Fields spec) {
         if (!spec.has("storage")) {
             return Optional.empty();

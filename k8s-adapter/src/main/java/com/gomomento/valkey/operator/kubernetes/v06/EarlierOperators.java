@@ -23,7 +23,7 @@ public record EarlierOperators(ApiServer api, InstantSource clock) {
             List.of("app=valkey-operator,!app.kubernetes.io/name", "app.kubernetes.io/name=valkey-operator,!app");
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
-    /** Returns the names of those that may still run. */
+    /** Returns the names of such pods that may still run. */
     public List<String> beside(ObjectName self) throws KubernetesUnavailableException {
         List<String> names = new ArrayList<>();
         for (String selector : SELECTORS) {

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/** Makes the objects of v0.6 those of this operator. */
+/** Adopts the objects that v0.6 has created. */
 public final class V06Objects implements AdoptionPort {
 
     /** Each ValkeyCluster of v0.6 has it. It is removed last. */
@@ -89,7 +89,7 @@ public final class V06Objects implements AdoptionPort {
             for (KubeObject node : calls.nodes(cluster)) {
                 calls.pod(node).ifPresent(pod -> running.add(record(node, pod)));
             }
-            // Without a running pod, nobody has to be let in.
+            // Without a running pod, no users or passwords have to be kept.
             String users = running.isEmpty()
                     ? ""
                     : calls.owned(ResourceKind.CONFIG_MAP, V06Calls.users(cluster), cluster)
@@ -194,7 +194,7 @@ public final class V06Objects implements AdoptionPort {
         });
     }
 
-    /** The cluster becomes the pod's owner first, or the pod would go with its ValkeyNode. */
+    /** The cluster becomes the pod's owner first. Otherwise the pod would be garbage-collected with its ValkeyNode. */
     private void adopt(ClusterDeclaration cluster, KubeObject node, KubeObject pod, NodeRecord member) {
         String template = Fingerprint.of("v0.6").hex();
         Map<String, Object> metadata = Map.of(

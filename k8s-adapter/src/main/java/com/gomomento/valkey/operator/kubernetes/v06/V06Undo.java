@@ -97,7 +97,7 @@ record V06Undo(V06Calls calls, Mirror mirror) implements AdoptionPort.Undo {
                 Map.of("spec", removing("shard", "ordinal")));
     }
 
-    /** The mirror has to show it at once, or the planner would take one more step. */
+    /** Stores the result in the mirror at once. Otherwise the planner would take one more step. */
     private KubeObject annotate(KubeObject cluster, Map<String, Object> annotations) {
         KubeObject changed = calls.patchMetadata(ResourceKind.CLUSTER, cluster, Map.of("annotations", annotations));
         mirror.clusters.written(changed, System.nanoTime());

@@ -48,7 +48,9 @@ public final class BackupViews implements AutoCloseable {
         this.watches = watches;
     }
 
-    /** Returns the view with backups and movers. Until ValkeyBackups have been listed, it stays without, because none would seem to exist. */
+    /**
+     * Returns the view with backups and movers. Until ValkeyBackups have been listed, the view is unchanged, because no backup would seem to exist.
+     */
     public KubernetesView addTo(KubernetesView view, ClusterDeclaration cluster) {
         if (!watches.hasListed(ResourceKind.BACKUP)) {
             return view;
@@ -67,7 +69,7 @@ public final class BackupViews implements AutoCloseable {
         return view.withBackups(new BackupView(mirror.backupsOf(key), referred, movers));
     }
 
-    /** Returns the view with the backups of the clusters whose data this one continues. It must be complete otherwise. */
+    /** Returns the view with the backups of the clusters whose data this one continues. The view must have all its other parts already. */
     public KubernetesView addAncestorsTo(KubernetesView view, ClusterDeclaration cluster) {
         return BackupPlanner.withBackupsOfAncestors(
                 view,

@@ -28,10 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Some keys of one Secret of a user, or of a ConfigMap with CAs, kept within the budget of its namespace. */
 final class NamedSecret implements AutoCloseable {
 
-    /** What this object and its cache take. */
+    /** The bytes that this object and its cache take without content. */
     private static final int EMPTY = 2 << 10;
 
-    /** A bundle of CAs is also held certificate by certificate, and in the spelling for servers. */
+    /** A bundle of CAs is also held certificate by certificate, and in the form that servers load. */
     private static final int COPIES_OF_A_BUNDLE = 3;
 
     private static final int LARGEST_WITHOUT_BUNDLE = 64 << 10;
@@ -66,7 +66,7 @@ final class NamedSecret implements AutoCloseable {
                 key.withAuthorities() ? DecodeLimits.ofAuthorities(key.keys()) : DecodeLimits.ofSecret(key.keys()));
     }
 
-    /** Takes its place in the budget. Returns a sentence if there is none. */
+    /** Charges the empty Secret to the budget. Returns a sentence if there is no room. */
     Optional<String> open() {
         return charge(0);
     }
@@ -88,7 +88,7 @@ final class NamedSecret implements AutoCloseable {
         return watch.isPresent();
     }
 
-    /** True without a watch, and while there is no room for the Secret: no event tells when there is. */
+    /** True without a watch, and while the budget has no room for the Secret. No event announces that there is room again. */
     boolean needsPolls() {
         return !watched() || crowdedOut;
     }

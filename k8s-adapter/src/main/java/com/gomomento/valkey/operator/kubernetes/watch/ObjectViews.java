@@ -50,7 +50,7 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
 
     /**
      * Returns the leftovers. Call it before the cluster is observed. For a blank cluster that has any, it lists the cluster's objects into the
-     * mirror: a server that looked like nobody's there would lose its passwords.
+     * mirror. Otherwise a server that only seems to have no owner would lose its passwords.
      */
     public Decoded<Left> leftovers(ClusterKey key) {
         List<Leftover> seen = OWNED.stream()

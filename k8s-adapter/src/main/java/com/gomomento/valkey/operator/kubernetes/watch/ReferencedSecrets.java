@@ -37,13 +37,13 @@ public final class ReferencedSecrets implements AutoCloseable {
 
     public static final int WATCHES_PER_NAMESPACE = 64;
 
-    /** One watch for so much heap: 256 with a memory limit of 384 MiB. */
+    /** One watch is allowed for this much heap. That gives 256 watches with a memory limit of 384 MiB. */
     private static final long HEAP_PER_WATCH = 768 << 10;
 
     private static final long MOST_PER_CLUSTER = 1 << 20;
     private static final Duration POLL = Duration.ofSeconds(30);
 
-    /** After each poll, its thread rests so many times as long as the poll took. */
+    /** After each poll, its thread sleeps this many times as long as the poll took. */
     private static final int IDLE_FACTOR = 4;
 
     private final ApiServer api;
@@ -129,7 +129,7 @@ public final class ReferencedSecrets implements AutoCloseable {
         return keys;
     }
 
-    /** Reads the cluster's Secrets past their watches. Returns false if one could not be read. */
+    /** Reads the cluster's Secrets directly from the API server. Returns false if one could not be read. */
     public boolean reread(ClusterKey cluster) {
         return usedBy(cluster).stream().allMatch(secret -> secret.reread(api).isEmpty());
     }

@@ -43,7 +43,7 @@ final class Relisting implements Runnable {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
-    /** The pause is at least so many times as long as the lists took, so that one namespace can't keep the operator busy. */
+    /** The pause is at least this many times as long as the lists took, so that one namespace can't keep the operator busy. */
     private static final int IDLE_FACTOR = 4;
 
     private static final int STATUSES_PER_ROUND = 50;
@@ -147,7 +147,9 @@ final class Relisting implements Runnable {
         return first.stream().findFirst();
     }
 
-    /** Returns the write that tells a cluster why it is left out; empty if it knows, or if its own steps tell it. */
+    /**
+     * Returns the write of a status that says why a cluster is left out; empty if the status says so already, or if the cluster's own steps write it.
+     */
     private Optional<Runnable> status(KubeObject object, String refusal) {
         ObjectName name = object.objectName();
         String version = object.resourceVersion();

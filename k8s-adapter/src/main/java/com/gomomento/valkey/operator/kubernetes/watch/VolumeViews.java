@@ -28,8 +28,8 @@ import java.util.TreeMap;
 public record VolumeViews(Mirror mirror, Watches watches, VolumeWriter writer, StorageClasses classes) {
 
     /**
-     * Returns the view with volumes. It stays without them until claims have been listed. If a claim was left out or can't be read, a
-     * cluster that uses volumes gets the reason, and any other goes on without the list.
+     * Returns the view with volumes. The view is unchanged until claims have been listed. If a claim was left out or can't be read, a cluster that
+     * uses volumes gets the reason, and any other goes on without the list.
      */
     public Decoded<KubernetesView> addTo(KubernetesView view, ClusterDeclaration cluster) {
         if (!watches.hasListed(ResourceKind.CLAIM)) {

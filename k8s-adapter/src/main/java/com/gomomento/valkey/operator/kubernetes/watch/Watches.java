@@ -48,7 +48,7 @@ public final class Watches implements AutoCloseable {
     /** How often the start asks for a pod that was not listed, before it goes on without that cluster. */
     private static final int ATTEMPTS_AT_START = 3;
 
-    /** The start does without these if they can't be listed, because the ClusterRole of an earlier release has no right on them. */
+    /** The operator starts even if these kinds can't be listed, because the ClusterRole of an earlier release has no right on them. */
     private static final Set<ResourceKind> DISPENSABLE =
             Set.of(ResourceKind.MACHINE, ResourceKind.ENDPOINT_SLICE, ResourceKind.BACKUP, ResourceKind.CLAIM);
 
@@ -130,7 +130,7 @@ public final class Watches implements AutoCloseable {
         threads.add(Thread.ofVirtual().name("kubernetes-watch-" + name).start(work));
     }
 
-    /** What clusters own is listed after them, so that it counts for their budgets. */
+    /** Objects that clusters own are listed after the ValkeyClusters, so that they are charged to their cluster's budget. */
     private void runInOrder(ResourceKind kind, KindWatch<?> watch) {
         boolean owned = switch (kind) {
             case NODE, POD, MOVER, CLAIM, SERVICE, ENDPOINT_SLICE, CONFIG_MAP, SECRET, DISRUPTION_BUDGET -> true;
@@ -202,7 +202,7 @@ public final class Watches implements AutoCloseable {
         return Mirror.readable(backup.value()).filter(Backup::isUnfinished).isPresent();
     }
 
-    /** A cluster that does not exist is woken, too, so that its ValkeyBackup is told so. */
+    /** A cluster that does not exist is woken, too, so that the status of its ValkeyBackup can say so. */
     private void wakeClusterOf(Cached<?> object, String reason) {
         if (object.value() instanceof Decoded.Usable<?>(Backup backup)) {
             wake(new ClusterKey(object.name().namespace(), backup.clusterRef()), reason);

@@ -33,13 +33,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Keeps utilization and the autoscaled size in statuses. */
 public final class KubernetesLoadPort implements LoadPort {
 
-    /** A manager of its own lets audit logs tell samples from changes. */
+    /** A separate field manager lets audit logs tell samples from changes. */
     private static final String MANAGER = "?fieldManager=" + Markers.OPERATOR + "-utilization";
 
     /** Enough for 6,000 pods and an API server that answers within 40 ms. */
     private static final int AT_ONCE = 8;
 
-    /** With more calls than samples can be, the API server is busy with repairs or changes. A sample then waits up to this long. */
+    /** With more than {@link #AT_ONCE} calls, the API server is busy with repairs or changes. A sample then waits up to this long. */
     private static final Duration GIVE_WAY = Duration.ofSeconds(2);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -107,8 +107,8 @@ public final class KubernetesLoadPort implements LoadPort {
     }
 
     /**
-     * They are half of a ValkeyNode's size, and half of the API server's work for a sample. Once they are empty, it keeps none until somebody
-     * uses server-side apply (docs/adr/0047-large-fleets.md). Neither a creation nor a write of the status can empty them.
+     * The {@code managedFields} are half of a ValkeyNode's size, and half of the API server's work for a sample. Once they are empty, the API server
+     * keeps none until somebody uses server-side apply (docs/adr/0047-large-fleets.md). Neither a creation nor a write of the status can empty them.
      */
     private void dropManagedFields(String namespace, String path) {
         Long failedAt = failedDrops.get(namespace);

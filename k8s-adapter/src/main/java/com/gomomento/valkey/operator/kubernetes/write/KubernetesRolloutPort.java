@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Decides the rollouts from the mirror, and writes the statuses of ValkeyConfigs. */
 public final class KubernetesRolloutPort implements RolloutPort {
 
-    /** While thousands of clusters change, deciding takes a tenth of a core at most. */
+    /** A decision is kept this many times as long as it took. So deciding takes at most a tenth of a core while thousands of clusters change. */
     private static final int REST = 10;
 
     private final ApiServer api;

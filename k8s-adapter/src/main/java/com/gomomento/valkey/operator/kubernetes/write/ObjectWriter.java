@@ -29,8 +29,8 @@ public record ObjectWriter(OwnedWriter writer, ParallelActions parallel, Instant
         if (actions.stream().allMatch(ObjectAction.Mark.class::isInstance)) {
             return parallel.all(actions, action -> run(owner, action, KubeObject.EMPTY));
         }
-        // Objects also lose their owner while it is deleted without them. If it took them back, they would be deleted
-        // with it.
+        // An orphaning deletion of the cluster also removes owner references. If the cluster took those objects back,
+        // they would be deleted with it.
         Answer answer = writer.fetch(ResourceKind.CLUSTER, ObjectName.of(owner.key()));
         if (!answer.conclusive()) {
             return Collections.nCopies(actions.size(), answer.asResult());
@@ -41,7 +41,7 @@ public record ObjectWriter(OwnedWriter writer, ParallelActions parallel, Instant
                 : Collections.nCopies(actions.size(), new ActionResult.AlreadyDone());
     }
 
-    /** {@code cluster} is the ValkeyCluster as it was just read. A mark does without it. */
+    /** {@code cluster} is the ValkeyCluster as it was just read. A {@code Mark} does not use it. */
     private ActionResult run(ClusterDeclaration owner, ObjectAction action, KubeObject cluster) {
         return switch (action) {
             case ObjectAction.Mark mark -> {

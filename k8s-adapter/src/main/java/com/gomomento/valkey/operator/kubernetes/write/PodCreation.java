@@ -19,7 +19,10 @@ final class PodCreation {
 
     private PodCreation() {}
 
-    /** A server is more important than its metrics. So a pod does without the exporter's file if that is missing, and is replaced later. */
+    /**
+     * A server is more important than its metrics. So if the exporter's password file is missing, the pod is created without it, and is replaced
+     * later.
+     */
     static Creation create(
             OwnedWriter writer, ClusterDeclaration owner, CreateMember member, Optional<VolumePods.Mount> mount) {
         boolean logsIn;

@@ -54,7 +54,10 @@ public record SecretWriter(OwnedWriter writer, Mirror mirror) {
         };
     }
 
-    /** The Secret is immutable. If the operator ends between the two writes, it comes back with the old passwords, which still work. */
+    /**
+     * Deletes and creates the Secret, because it is immutable. If the operator stops in between, the Secret is created again with the old passwords,
+     * which still work.
+     */
     private ActionResult switchTo(ClusterDeclaration owner, Credentials next) {
         if (Observer.credentials(mirror, owner).equals(Optional.of(next))) {
             return new ActionResult.AlreadyDone();
@@ -73,7 +76,7 @@ public record SecretWriter(OwnedWriter writer, Mirror mirror) {
                         : new ActionResult.AlreadyDone());
     }
 
-    /** Replaces all keys, and only those of the version that was decided on: the steps to a new CA must keep their order. */
+    /** Replaces all keys, but only if the Secret still has the version that the plan has seen. The steps to a new CA must keep their order. */
     private ActionResult mount(ClusterDeclaration owner, MountedCertificates content) {
         ObjectName name = Names.certificates(owner.key());
         Optional<String> version = mirror.secrets.get(name).map(Cached::resourceVersion);

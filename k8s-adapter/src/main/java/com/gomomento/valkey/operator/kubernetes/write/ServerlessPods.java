@@ -14,12 +14,11 @@ final class ServerlessPods {
 
     private ServerlessPods() {}
 
-    /** Builds the pod. */
     interface Template {
         Map<String, Object> pod(ClusterDeclaration owner, Map<String, Object> resources, boolean fixedIds);
     }
 
-    /** Tries one size after the other. An answer that is no refusal ends the tries, because the pod may exist. */
+    /** Tries one size after the other. Only a refusal leads to another try, because after any other answer the pod may exist. */
     static ActionResult create(
             OwnedWriter writer, ClusterDeclaration owner, ObjectName name, PodSizes sizes, Template template) {
         Creation creation = ServiceAccounts.orEarlier(

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Keeps a missing ServiceAccount from holding up a repair. The rolling update to that account then stops, and its message names it. */
 final class ServiceAccounts {
 
-    /** How the API server's admission words the refusal. */
+    /** The API server's error text for a missing ServiceAccount. */
     private static final String MISSING = "error looking up service account";
 
     private ServiceAccounts() {}

@@ -42,7 +42,7 @@ public record AclUsers(Connections connections, FanOut fanOut, Limits limits) im
 
     private static final int MOST_RULES = 400_000;
 
-    /** For the differing lists of all servers that are asked together. */
+    /** The limit for the distinct replies to {@code ACL LIST} of all servers that are asked together. */
     private static final int MOST_CHARACTERS = 8 << 20;
 
     /** The operator's own passwords are shorter. */
@@ -60,7 +60,7 @@ public record AclUsers(Connections connections, FanOut fanOut, Limits limits) im
         return fanOut.byName(servers, limits.longestObservation(), server -> list(server, lists));
     }
 
-    /** The lists of servers that are asked together. Most are equal, and those are kept once. */
+    /** The replies to {@code ACL LIST} of servers that are asked together. Most replies are equal, and equal ones are kept once. */
     private static final class Lists {
         private final Map<Reply, List<Account>> read = new HashMap<>();
         private long characters;

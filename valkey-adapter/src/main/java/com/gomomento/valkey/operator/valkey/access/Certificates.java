@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Reads TLS files, lets servers load them, and sees in a handshake which ones they use. */
+/** Checks TLS files, makes servers load them, and finds out with a handshake which certificate a server uses. */
 public final class Certificates implements TlsPort {
     private static final String CA = "tls-ca-cert-file";
     private static final List<List<String>> QUESTIONS =
@@ -82,7 +82,7 @@ public final class Certificates implements TlsPort {
                 servers, limits.longestAction(), server -> reload(server, directives.apply(server.name())));
     }
 
-    /** A server has the same words for files that are missing and for those that it refuses. If it takes the CA alone, they are there. */
+    /** A server gives the same error for missing files and for files that it refuses. If it accepts the CA alone, the files are there. */
     private Optional<Reload> reload(Target server, SortedMap<String, String> directives) {
         try {
             if (set(server, directives)) {

@@ -28,7 +28,6 @@ import java.util.SortedMap;
  */
 record ClusterMeet(ValkeyCommands executor, FanOut fanOut, Limits limits) {
 
-    /** The result of checking one peer. */
     private sealed interface Check {}
 
     /** The expected node answers at the peer's address. */

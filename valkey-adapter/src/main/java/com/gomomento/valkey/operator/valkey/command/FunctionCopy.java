@@ -77,7 +77,7 @@ record FunctionCopy(ValkeyCommands executor) {
         }
     }
 
-    /** A target with slots keeps its libraries, because its clients call them. It gets those that it lacks. */
+    /** A target with slots keeps its libraries, because its clients call them. It gets only the libraries that it lacks. */
     private Optional<String> complete(Seen source, Seen target) throws NoAnswer, SlotMove.Stopped {
         SortedMap<String, String> needed = libraries(source);
         SortedMap<String, String> there = needed.isEmpty() ? needed : libraries(target);
@@ -120,7 +120,7 @@ record FunctionCopy(ValkeyCommands executor) {
         throw new SlotMove.Stopped("FUNCTION LIST gave no array");
     }
 
-    /** A missing right stops the move like any other refusal. The operator gives its user that right within seconds. */
+    /** A missing ACL permission stops the move like any other refusal. The operator gives its user that permission within seconds. */
     private Reply ask(Seen server, List<String> command) throws NoAnswer, SlotMove.Stopped {
         Reply reply = executor.ask(server, List.of(command), SlotKeys.BYTES).getFirst();
         if (reply instanceof Reply.Refusal(String words)) {

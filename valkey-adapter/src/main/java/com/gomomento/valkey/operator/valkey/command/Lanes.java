@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  */
 record Lanes(ValkeyCommands executor, Connections connections, FanOut fanOut, Limits limits) {
 
-    /** How many connections share the commands. {@link SlotKeys} uses those after them. */
+    /** How many connections share the commands. {@link SlotKeys} uses the lanes with higher numbers. */
     static final int LANES = 8;
 
     /** Returns the keys of a server that the caller has just looked at. */

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Asks the two ends of a move what decides whether one can take the other's data. */
+/** Reads the settings and databases of a move's source and target. They decide whether the target can take the source's data. */
 record MoveEnds(ValkeyCommands executor) {
 
     private static final String DATABASES = "cluster-databases";
@@ -25,7 +25,7 @@ record MoveEnds(ValkeyCommands executor) {
     private static final Pattern MODULE = Pattern.compile("(?m)^module:name=([^,\\r\\n]*),ver=(-?\\d{1,10}),");
     private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d{1,10}):keys=");
 
-    /** Reads a server's running configuration. The spec does not tell it: a server keeps what it was started with. */
+    /** Reads a server's running configuration. It may differ from the spec, because a server keeps what it was started with. */
     MoveCheck.End read(Seen server) throws NoAnswer, Stopped {
         List<Reply> replies = executor.ask(
                 server,

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * Lets one call at a time move slots key by key from or to a server. {@code SETSLOT} checks nearly nothing. Two operators could otherwise
  * send the keys of one slot to two targets, or tell a server of a move that the other has undone since.
  *
- * <p>A call holds a server while it is the only subscriber of a channel there. That needs no key, is not replicated, and ends with the
- * operator's process. A subscription that lasts longer than {@link MoveLimits#LOCK_EXPIRES} is ended by whoever waits for it.
+ * <p>A call holds a server while it is the only subscriber of a channel there. That needs no key, is not replicated, and ends with the operator's
+ * process. A subscription that lasts longer than {@link MoveLimits#LOCK_EXPIRES} is killed by the operator that waits for it.
  */
 final class MoveLock implements AutoCloseable {
 
@@ -55,7 +55,7 @@ final class MoveLock implements AutoCloseable {
         this.limit = limit;
     }
 
-    /** Takes both ends of a move. The order is the same for every operator, so that two of them never hold one end each. */
+    /** Locks the source and the target. Every operator uses the same order, so that two operators never hold one server each. */
     void take(Seen source, Seen target) throws NoAnswer, Stopped {
         for (Seen end : Stream.of(source, target)
                 .sorted(Comparator.comparing(seen -> seen.now().id()))
@@ -70,7 +70,7 @@ final class MoveLock implements AutoCloseable {
         while (true) {
             if (holders(end) == 0) {
                 tell(subscriber, SUBSCRIBE);
-                // Of two that subscribe at once, at least one sees the other.
+                // If two operators subscribe at once, at least one of them counts the other.
                 if (holders(end) == 1) {
                     return;
                 }
@@ -145,7 +145,7 @@ final class MoveLock implements AutoCloseable {
         }
     }
 
-    /** A proxy may pass the end of a connection on late, and the next call would have to wait for that. */
+    /** Unsubscribes before it closes. A proxy may pass a close on late, and the next call would have to wait for that. */
     private void release(AdminConnection subscriber) {
         try (subscriber) {
             subscriber.ask(List.of(UNSUBSCRIBE), limit);

@@ -42,12 +42,12 @@ final class SlotKeys {
 
     private static final long MOST_REMEMBERED = 4 << 20;
 
-    /** What an element takes up if it is not counted, as in the types of modules. */
+    /** The assumed size of an element if the elements are not counted, as in the types of modules. */
     private static final long ELEMENT_BYTES = 64;
 
     private static final Map<String, String> COUNTERS = Map.of("hash", "HLEN", "set", "SCARD", "zset", "ZCARD");
 
-    /** Types that travel in blocks, so that only their bytes cost time. */
+    /** {@code MIGRATE} serializes these types in blocks, so its time depends only on their bytes. */
     private static final Set<String> BLOCKS = Set.of("string", "list", "stream", "none");
 
     private final ValkeyCommands executor;
@@ -55,7 +55,7 @@ final class SlotKeys {
     private final Duration limit;
     private final Seen server;
 
-    /** What is known of the keys that were weighed last. Older ones are forgotten, because names may be long. */
+    /** The sizes of the keys that were weighed last. Older entries are dropped, because key names may be long. */
     private final Map<SlotKey, Weight> weights = new HashMap<>();
 
     private long rememberedBytes;
@@ -68,7 +68,7 @@ final class SlotKeys {
     record SlotKey(int slot, int database, String name) {}
 
     /**
-     * What a server tells of a key.
+     * The size of a key, as the server reports it.
      *
      * @param risky whether the key is large, or may be much larger than it seems
      */
@@ -196,8 +196,8 @@ final class SlotKeys {
     }
 
     /**
-     * Sends commands to a database in one round trip. A server runs them even if it refuses to select the database. So a command
-     * that changes something may only follow a question that was answered.
+     * Sends commands to a database in one round trip. A server runs them even if it refuses to select the database. So send a command that changes
+     * something only after a read in that database has worked.
      */
     List<Reply> ask(int database, List<List<String>> commands, Duration within) throws NoAnswer, Stopped {
         int lane = Lanes.LANES + (database == 0 ? 0 : 1 + database % DATABASE_LANES);

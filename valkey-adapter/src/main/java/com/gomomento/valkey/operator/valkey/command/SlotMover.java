@@ -65,7 +65,7 @@ final class SlotMover {
         });
     }
 
-    /** Looks at the target, and goes on if both ends allow the move. */
+    /** Reads the target's state, and runs {@code move} if the guards of source and target allow it. */
     private ActionResult checked(Seen source, Target target, MoveSlots action, Function<Seen, ActionResult> move) {
         return switch (executor.look(target)) {
             case Unseen unseen -> new Rejected(action.target().name() + ": " + unseen.reason());
@@ -78,7 +78,7 @@ final class SlotMover {
         };
     }
 
-    /** Locks both ends, and looks at them again, because another operator may have moved slots until then. */
+    /** Locks source and target, and reads their state again, because another operator may have moved slots before the lock. */
     private ActionResult keyByKey(Seen sourceBefore, Seen targetBefore, MoveSlots action) {
         try (MoveLock lock = locks.get()) {
             lock.take(sourceBefore, targetBefore);
@@ -102,7 +102,7 @@ final class SlotMover {
         });
     }
 
-    /** Copies the functions, and passes on what keeps the target from taking all data, if anything does. */
+    /** Copies the functions. If the target can't take all data, {@code move} gets the reason. */
     private ActionResult prepared(
             Seen source, Seen target, MoveSlots action, BiFunction<MoveCheck, Optional<String>, ActionResult> move) {
         MoveCheck check;

@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** The commands for one standalone server. They all take the connection on which the first look was answered. */
+/** The commands for one standalone server. They all use the connection on which {@link #look} was first answered. */
 final class StandaloneSession implements StandalonePort.Session {
     private static final List<String> CLOSE_OTHERS =
             List.of("CLIENT", "KILL", "USER", InternalUsers.OPERATOR, "SKIPME", "yes");
 
-    /** A server that has taken the command ends without an answer. With much memory that takes a while, and nobody needs to wait for it. */
+    /** How long to wait after {@code SHUTDOWN}. The server exits without a reply, which takes a while with much memory, and need not be awaited. */
     private static final Duration ENDING = Duration.ofMillis(50);
 
     private final Connections connections;
@@ -117,8 +117,8 @@ final class StandaloneSession implements StandalonePort.Session {
     }
 
     /**
-     * A server that is shutting down ignores {@code NOW}, so that is called off first. It reads all three commands at once, and the pause
-     * keeps clients from writing between them in any case.
+     * A server that is shutting down ignores {@code NOW}, so the running shutdown is aborted first. The server reads all three commands at once, and
+     * the pause keeps clients from writing between them in any case.
      */
     @Override
     public void shutdownNow() {

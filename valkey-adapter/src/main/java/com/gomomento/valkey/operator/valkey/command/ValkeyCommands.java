@@ -92,7 +92,7 @@ public final class ValkeyCommands {
         return guarded(target, action, seen -> perform(targets, seen, action));
     }
 
-    /** Lets a replica stand for election at once. */
+    /** Makes a replica start an election at once. */
     public ActionResult elect(Target replica, Failover takeover) {
         return guarded(replica, takeover, seen -> tell(seen, List.of("CLUSTER", "FAILOVER", "FORCE")));
     }

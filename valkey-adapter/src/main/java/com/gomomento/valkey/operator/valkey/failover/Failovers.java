@@ -22,16 +22,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/** Notices the end of primaries, and asks the quick questions that prove it. */
+/** Notices when a primary has crashed, and runs the quick checks that confirm it. */
 public record Failovers(HeldConnections held, Connections connections, FanOut fanOut, ValkeyCommands executor)
         implements FailoverPort {
-    /** A port of a living Kubernetes node answers within a millisecond. */
+    /** A Kubernetes node that is up accepts or refuses a connection within a millisecond. */
     private static final Duration PORT = Duration.ofMillis(100);
 
-    /** Each port has its own limit, so this passes only if the operator itself is held up. That must not make a port look silent. */
+    /** Each port has its own limit, so this one runs out only if the operator itself is delayed. That must not make a port look silent. */
     private static final Duration ALL_PORTS = Duration.ofSeconds(1);
 
-    /** Long enough for a server that has used up its share of the processor: the kernel stops it for up to 100 ms. */
+    /** This is long enough for a server whose CPU is throttled. The kernel stops such a server for up to 100 ms. */
     private static final Duration QUESTION = Duration.ofMillis(150);
 
     @Override

@@ -21,12 +21,12 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Idle connections to primaries, each on a virtual thread that waits for its end. A process that ends closes them at once, whatever
- * ended it.
+ * Idle connections to primaries, each on a virtual thread that waits until it is closed. When a server's process ends, for any reason, its
+ * connections close at once.
  *
- * <p>Only an orderly end is reported, because that is how the kernel closes an idle connection. A reset comes from the network.
+ * <p>Only an orderly close (FIN) is reported, because that is how the kernel closes an idle connection. A reset comes from the network.
  *
- * <p>These are bare sockets, because GLIDE connects anew without a word.
+ * <p>These are plain sockets, because GLIDE reconnects silently.
  */
 public final class HeldConnections implements AutoCloseable {
 
@@ -38,15 +38,15 @@ public final class HeldConnections implements AutoCloseable {
 
     private static final Duration CONNECT = Duration.ofSeconds(1);
 
-    /** A server answers a login or a PING with less. A line that brings more is dropped. */
+    /** A server answers a login or a PING with fewer bytes. A connection that receives more is closed. */
     private static final int LONGEST_ANSWER = 1024;
 
     private static final int USUAL_ANSWER = 16;
 
-    /** The caller waits this long at most for new lines. Otherwise a restart would open thousands at once, and all would be late. */
+    /** The caller waits this long at most for new connections. Otherwise a restart would open thousands at once, and all would be late. */
     private static final Duration OPENING = Duration.ofMillis(100);
 
-    /** Servers with the directive {@code timeout}, and some firewalls, end a connection that says nothing. */
+    /** Servers with the directive {@code timeout}, and some firewalls, close an idle connection. */
     private static final Duration PING = Duration.ofSeconds(20);
 
     private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
@@ -63,7 +63,6 @@ public final class HeldConnections implements AutoCloseable {
         this.onHangUp = onHangUp;
     }
 
-    /** A server that is held. */
     private record Address(NodeName name, String ip, int port) {}
 
     /** See {@link com.gomomento.valkey.operator.core.port.FailoverPort#hold}. */
@@ -78,7 +77,7 @@ public final class HeldConnections implements AutoCloseable {
         }
     }
 
-    /** Returns the cluster's lines after the change. */
+    /** Returns the cluster's connections after the change. */
     private synchronized List<Line> change(
             ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
         if (closed) {
@@ -150,7 +149,7 @@ public final class HeldConnections implements AutoCloseable {
             report = newReport;
         }
 
-        /** Closes the connection. What is being done about an earlier end goes on. */
+        /** Closes the connection. If an earlier close is still being handled, that goes on. */
         void release() {
             released = true;
             socket.close();
@@ -197,7 +196,7 @@ public final class HeldConnections implements AutoCloseable {
                     }
                 }
                 mine.waitAtMost(PING);
-                // Logs in, so that administrators see whose connection this is. A line works without that, too.
+                // Logs in, so that administrators see whose connection this is. It also works without a login.
                 if (Identity.doubt(server, CONNECT).isEmpty()) {
                     mine.send(mine.introduction());
                 }

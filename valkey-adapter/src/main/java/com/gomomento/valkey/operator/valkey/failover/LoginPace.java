@@ -3,14 +3,14 @@ package com.gomomento.valkey.operator.valkey.failover;
 import java.time.Duration;
 
 /**
- * Spreads out the logins of held connections. A login takes two more connections to check who listens, and a primary is protected without
- * it. So after a restart, the logins of thousands of lines must not delay the opening of the others.
+ * Spreads out the logins of held connections. A login takes two more connections to verify the server, and a crash is noticed without a login. So
+ * after a restart, the logins of thousands of connections must not delay the opening of the others.
  */
 final class LoginPace {
 
     private static final long GAP_NANOS = Duration.ofMillis(5).toNanos();
 
-    /** So many logins need not wait after a quiet time. */
+    /** This many logins need not wait after a quiet time. */
     private static final int BURST = 100;
 
     private final Duration longest;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 final class InfoLines {
 
-    /** Unknown to servers, so that none can send names that all have one hash code. */
+    /** The factor of the hash is random, so that no server can send names that all have one hash code. */
     private static final long FACTOR = new SecureRandom().nextLong() | 1;
 
     /** Lines are some 30 letters long, so the first table is seldom too small. */

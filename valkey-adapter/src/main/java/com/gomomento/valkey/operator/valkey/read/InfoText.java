@@ -100,7 +100,7 @@ public final class InfoText {
         return !startingWith("db").subMap("db0", "db:").isEmpty();
     }
 
-    /** What clients have sent lately, from the sections {@code persistence} and {@code stats}. */
+    /** The server's recent load, from the sections {@code persistence} and {@code stats}. */
     Load load() throws MalformedReply {
         double input = find("instantaneous_input_kbps").isPresent() ? decimal("instantaneous_input_kbps") : 0;
         return new Load(
@@ -114,8 +114,8 @@ public final class InfoText {
     }
 
     /**
-     * From the section {@code persistence}; empty with {@code appendonly no}. A replica that still receives its copy reports the file of
-     * its old data as complete. From the moment its link is up, it reports the rewrite that brings the copy to the disk.
+     * From the section {@code persistence}; empty with {@code appendonly no}. A replica that is still in a full sync reports the file of its old data
+     * as complete. From the moment its link is up, it reports the rewrite that brings the new data to the disk.
      */
     public Optional<AppendOnlyFile> appendOnlyFile() throws MalformedReply {
         return orZero("aof_enabled") == 0
@@ -141,7 +141,7 @@ public final class InfoText {
         }
     }
 
-    /** The value of {@code name}. What only refines a plan must not make a node count as unreachable, so it may be missing. */
+    /** The value of {@code name}, or 0 if it is missing. A value that only refines a plan must not make a node count as unreachable. */
     public long orZero(String name) throws MalformedReply {
         return find(name).isPresent() ? count(name) : 0;
     }

@@ -13,7 +13,7 @@ public final class LinksReader {
 
     private LinksReader() {}
 
-    /** Returns the node ids of the callers. */
+    /** Returns the ids of the nodes that have opened a link to this server. */
     public static Set<NodeId> callers(List<Reply> replies) throws MalformedReply {
         if (!(replies.getFirst() instanceof Reply.Items(List<Reply> links))) {
             throw new MalformedReply("CLUSTER LINKS did not return a list", replies.toString());

@@ -51,7 +51,7 @@ public record NodesTable(NodeId self, Beliefs view) {
      * that do all views fit into memory.
      */
     public static final class Known {
-        /** By their text, because the map finds a string quickly even if many have one hash code. */
+        /** The key is the line's text, because the map finds a string quickly even if many strings have one hash code. */
         private final Map<String, Line> lines = new ConcurrentHashMap<>();
 
         private final Map<Set<Line>, Beliefs> views = new ConcurrentHashMap<>();

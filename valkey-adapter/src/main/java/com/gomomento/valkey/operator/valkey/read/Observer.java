@@ -26,8 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
- * Observes servers, and keeps no more of what they say than a cluster of their size needs. A server that says more is reported as one that
- * complains, with the cause. The others of its cluster are observed as ever.
+ * Observes servers, and keeps no more of their replies than a cluster of this size needs. A server whose replies are larger is reported as
+ * {@code COMPLAINS}, with the cause. That does not affect the other servers.
  */
 public final class Observer {
 
@@ -49,7 +49,7 @@ public final class Observer {
 
     private record Address(NodeName name, String ip) {}
 
-    /** A server has to build a large reply each time that it is asked, so it is asked ever more rarely. */
+    /** The pause after an oversized reply. It grows, because the server has to build that reply each time that it is asked. */
     private record Pause(Unreachable report, Duration length, long endNanos) {}
 
     public Observer(Connections connections, FanOut fanOut, Limits limits) {
@@ -69,7 +69,7 @@ public final class Observer {
                         NoAnswer.outOfTime(Unreachable.Reason.OTHER, failure).report());
     }
 
-    /** Forgets the pauses of servers that nobody has asked for a while. */
+    /** Forgets the pauses of servers that have not been observed for a while. */
     public void forget() {
         pauses.values().removeIf(pause -> System.nanoTime() - pause.endNanos() > LAST_PAUSE.toNanos());
     }
@@ -101,7 +101,7 @@ public final class Observer {
         if (free.isPresent()) {
             return free.get();
         }
-        // First find out whether the server answers. A silent server must not hold lines that others wait for.
+        // First find out whether the server answers. A silent server must not hold a share that others wait for.
         connections.ask(target, List.of(ReportReader.QUESTIONS.getFirst()));
         return share.take(Good.LINES, members, limits.longestObservation())
                 .orElseThrow(() -> NoAnswer.outOfTime(Unreachable.Reason.OTHER, "no result in time"));

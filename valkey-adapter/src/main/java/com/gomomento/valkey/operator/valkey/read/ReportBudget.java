@@ -19,7 +19,7 @@ public final class ReportBudget {
 
     private static final int OWN_BYTES = 64 << 10;
 
-    /** Enough for a server with all slots open. */
+    /** This is enough for a server whose slots are all being migrated. */
     private static final int RESERVE_BYTES = 4 << 20;
 
     private static final int RESERVE_BYTES_PER_MEMBER = 8 << 10;
@@ -34,7 +34,7 @@ public final class ReportBudget {
         this.reserveBytes = RESERVE_BYTES + (long) RESERVE_BYTES_PER_MEMBER * members;
     }
 
-    /** Returns where views share their lines. That keeps them, so views share none once the reserve is used up. */
+    /** Returns the cache in which views share their lines. The cache keeps lines in memory, so it is not used once the reserve is used up. */
     public synchronized NodesTable.Known known() {
         return reserveBytes < 0 ? new NodesTable.Known() : known;
     }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The answer to {@link ReportReader#INFO}. Its section {@code modules} has lines of one name, and makes each module append sections of
- * its own, in any form. Neither may spoil the report.
+ * The answer to {@link ReportReader#INFO}. Its section {@code modules} has many lines of one name, and makes each module append sections of its
+ * own, in any form. Neither may make the report unreadable.
  *
  * @param fields the server's own {@code name:value} lines
  * @param modules empty if the answer has no such section
@@ -39,7 +39,7 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
         return new ServerInfo(fields, Optional.of(new LoadedModules(names, fields.orZero("unexpected_error_replies"))));
     }
 
-    /** What clients have sent lately, with the modules. */
+    /** The server's recent load, with its modules. */
     NodeReport.Load load() throws MalformedReply {
         NodeReport.Load load = fields.load();
         return new NodeReport.Load(

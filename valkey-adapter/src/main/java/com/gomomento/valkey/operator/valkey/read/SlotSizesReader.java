@@ -30,7 +30,7 @@ public final class SlotSizesReader {
                         && !refusal.hasCode("ERR")
                         && !refusal.hasCode("NOPERM"));
         if (later) {
-            // It is busy with a script, or it loads its data.
+            // The server is busy with a script, or is loading its data.
             return SlotSizes.AWAITED;
         }
         if (replies.size() != QUESTIONS.size()
@@ -40,7 +40,7 @@ public final class SlotSizesReader {
         }
         try {
             InfoText info = InfoText.parse("INFO", text);
-            // Servers tell this difference, too, but where it is below 0 as a number of 20 digits.
+            // Servers also report this difference, but a negative one wraps around to a number of 20 digits.
             long data = Math.max(0, info.count("used_memory") - info.count("used_memory_overhead") - NO_DATA);
             SortedMap<Integer, Long> keys = new TreeMap<>();
             for (Reply entry : entries) {

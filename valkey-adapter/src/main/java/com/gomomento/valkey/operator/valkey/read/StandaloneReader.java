@@ -103,7 +103,7 @@ public final class StandaloneReader {
         return id;
     }
 
-    /** A replica calls its link up until {@code repl-timeout}, which is a minute, and has to be that long for slow full syncs. */
+    /** Counts a quiet link as down. The replica reports it as up until {@code repl-timeout}, which has to be a minute for slow full syncs. */
     private static NodeReport.ReplicaLink link(InfoText info, long pingSeconds) throws MalformedReply {
         NodeReport.ReplicaLink link = ReportReader.link(info);
         long quiet = link.up() ? info.age("master_last_io_seconds_ago") : 0;

@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads from {@code INFO} which of a server's work more shards would divide. */
+/** Reads from {@code INFO} how much of a server's work would be spread out by more shards. */
 final class WorkReader {
 
-    /** Commands that address a server or a connection, and no key. Naming these lets the commands of modules count. */
+    /** Commands that address a server or a connection, and no key. All other commands count, so those of modules do, too. */
     private static final Set<String> WITHOUT_KEYS =
             Set.of(("acl asking auth bgrewriteaof bgsave client cluster command commandlog config"
                             + " dbsize debug echo flushall flushdb function hello info keys lastsave latency memory migrate module ping"

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
-/** Says why a certificate leads to no root, and what to do. */
+/** Explains why no chain leads from a certificate to a root CA, and what the user can do. */
 final class ChainFault {
     private static final int LONGEST_TEXT = 120;
     private static final int MOST_NAMESAKES = 8;

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the way from a certificate to its root. The JDK checks a way, but does not search for one here: its search has no limit,
- * and a tenant can list many CAs of one name.
+ * Builds the chain from a certificate to its root CA. The JDK only validates the chain, because its own search has no limit, and a tenant can list
+ * many CAs of one name.
  */
 final class Chains {
     private static final Integer DNS_NAME = 2;
@@ -39,7 +39,7 @@ final class Chains {
     private static final String NAME_CONSTRAINTS = "2.5.29.30";
     private static final String POLICY_MAPPINGS = "2.5.29.33";
 
-    /** In bytes, for one CA. The JDK needs memory for every way through the mappings of all CAs of a chain. */
+    /** The limit is in bytes, for one CA. The JDK needs memory for every path through the policy mappings of all CAs of a chain. */
     private static final int LONGEST_MAPPINGS = 256;
 
     private Chains() {}
@@ -49,7 +49,7 @@ final class Chains {
      * time. The root must have signed itself, because servers accept no other.
      */
     static Optional<List<X509Certificate>> build(List<X509Certificate> shown, List<X509Certificate> authorities) {
-        // A CA may have been renewed with the same key, and stand beside its old self. Then the renewed one counts.
+        // A CA may have been renewed with the same key, and be listed beside its old certificate. The renewed one wins.
         Comparator<List<X509Certificate>> byRenewal = Comparator.comparing(
                         (List<X509Certificate> chain) -> expiry(chain.getLast()))
                 .thenComparing(Chains::end);
@@ -158,7 +158,7 @@ final class Chains {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** The name is not enough: a CA that has changed its key signs its old key with the new one. */
+    /** Checks the signature as well as the name, because a CA that has changed its key signs its old key with the new one. */
     static boolean isRoot(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())
                 && hasSigned(certificate, certificate);

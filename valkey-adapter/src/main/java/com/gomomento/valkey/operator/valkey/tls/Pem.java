@@ -85,8 +85,8 @@ final class Pem {
     }
 
     /**
-     * Returns nothing, which no reader of DER takes, for bad base64 and for anything but a sequence with a length. The JDK reads a
-     * sequence without one by recursion, and anything else as PEM once more.
+     * Returns an empty array, which every DER parser refuses, for bad base64 and for anything but a sequence with a definite length. The JDK would
+     * read a sequence without a length by recursion, and anything else as PEM once more.
      */
     private static byte[] decode(String base64) {
         try {
@@ -97,7 +97,7 @@ final class Pem {
         }
     }
 
-    /** The JDK reads only PKCS #8: version 0, the algorithm as the public key begins with it, and the older form (RFC 5208). */
+    /** Wraps a PKCS #1 or SEC 1 key in PKCS #8 (RFC 5208), which is all that the JDK reads. The algorithm is copied from the public key. */
     private static byte[] asPkcs8(byte[] key, PublicKey partner) {
         byte[] info = partner.getEncoded();
         int algorithm = 2 + (info[1] < 0 ? info[1] & 0x7f : 0);

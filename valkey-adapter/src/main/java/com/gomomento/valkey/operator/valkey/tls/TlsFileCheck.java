@@ -76,7 +76,7 @@ public final class TlsFileCheck {
         }
     }
 
-    /** An odd root must not spoil a whole {@code bundle}. A damaged one does, because clients may depend on it. */
+    /** In a {@code bundle}, a root that Java refuses is left out. A damaged root is an error, because clients may depend on it. */
     private static List<X509Certificate> certificates(String file, String text, boolean bundle)
             throws CertificateException {
         require(Pem.has(text, ""), file + " is not valid PEM");
@@ -97,7 +97,7 @@ public final class TlsFileCheck {
         return certificates;
     }
 
-    /** Explains a certificate that OpenSSL reads and Java does not. Only the words of the JDK tell these apart. */
+    /** Explains a certificate that OpenSSL reads and Java does not. Only the exception's message tells these cases apart. */
     private static Optional<String> oddity(CertificateException fault) {
         String words = String.valueOf(fault.getMessage());
         if (words.contains("Empty issuer DN") || words.contains("subject field is empty")) {

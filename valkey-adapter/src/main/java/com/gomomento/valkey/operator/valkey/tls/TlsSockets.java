@@ -40,7 +40,7 @@ public final class TlsSockets {
         }
     }
 
-    /** Returns what shows a certificate to servers of others. Both texts are PEM. */
+    /** Returns a key manager with a client certificate, for servers that the operator does not run. Both texts are PEM. */
     public static KeyManager identity(String certificate, String key) throws CertificateException {
         List<X509Certificate> chain = Pem.certificates(certificate);
         if (chain.isEmpty() || Pem.key(key, chain.getFirst().getPublicKey()).isEmpty()) {
@@ -49,7 +49,7 @@ public final class TlsSockets {
         return new OwnCertificate(new TlsFiles(certificate, key, ""));
     }
 
-    /** Around a plain trust manager, the JDK would put checks that refuse a root for the hash of its own signature. */
+    /** The JDK would wrap a plain trust manager in checks that refuse a root CA for the hash of its own signature. */
     private static final class Verifier extends X509ExtendedTrustManager {
         private final Trust trust;
 
@@ -87,7 +87,8 @@ public final class TlsSockets {
                 throw new CertificateException("its certificate is not for *." + trust.host());
             }
             List<X509Certificate> trusted = Pem.certificates(trust.trusted());
-            // The operator has handed this one out. It counts after its expiry, so that it can be renewed.
+            // The operator has given this certificate to the servers. It is accepted after its expiry, so that it can
+            // be renewed.
             if (trusted.contains(shown[0])) {
                 return;
             }
@@ -108,7 +109,7 @@ public final class TlsSockets {
         }
     }
 
-    /** Read only if a server asks for a certificate. The JDK passes over a key of another type than it asked for. */
+    /** The files are parsed only if a server asks for a certificate. The JDK ignores a key of another type than it asked for. */
     private record OwnCertificate(TlsFiles files) implements X509KeyManager {
         private static final String ALIAS = "cluster";
 

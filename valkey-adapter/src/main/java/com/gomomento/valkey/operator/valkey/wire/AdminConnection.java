@@ -63,7 +63,7 @@ public final class AdminConnection implements AutoCloseable {
         }
     }
 
-    /** Returns true if another round trip had to end first. That one has a limit of its own, so the connection stays open for it. */
+    /** Returns true if another round trip had to end first. That round trip has its own limit, so a timeout here leaves the connection open. */
     private boolean awaitTurn(Duration limit) throws NoAnswer {
         try {
             if (turn.tryAcquire(0, TimeUnit.SECONDS)) {

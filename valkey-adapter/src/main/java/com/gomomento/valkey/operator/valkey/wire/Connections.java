@@ -107,8 +107,8 @@ public final class Connections implements AutoCloseable {
      * Asks questions that change nothing. If an older connection gives no answer, asks once more on a new one. The
      * server may have been restarted unnoticed. A reply that was too large is not asked for again.
      *
-     * <p>The second attempt begins with a knock. It tells a frozen server from a missing one, and the attempt ends
-     * there for both.
+     * <p>The second attempt begins with {@link SocketProbe#knock}. That tells a frozen server from a missing one, and the attempt ends there for
+     * both.
      */
     public List<Reply> ask(Target target, List<List<String>> questions) throws NoAnswer {
         return ask(target, connection -> connection.ask(questions, limits.observe()));
@@ -137,7 +137,7 @@ public final class Connections implements AutoCloseable {
         return shares.of(target.ip());
     }
 
-    /** Returns a connection over a link. It is not among the open ones yet. */
+    /** Wraps a link in a connection. The connection is not added to the pool. */
     public AdminConnection adopt(Link link, Target target) {
         return new AdminConnection(link, target.password(), () -> share(target), nanoClock.getAsLong());
     }

@@ -23,7 +23,7 @@ final class Deadline implements AutoCloseable {
     /** A wait that ends this long after its deadline shows that the process was stopped, or that its threads wait for processors. */
     private static final Duration MISSED = Duration.ofMillis(200);
 
-    /** The waits that such a delay has spoilt have ended this long after it. */
+    /** The process counts as late for this long after such a delay. By then, all waits that the delay has affected have ended. */
     private static final Duration AFTERMATH = Duration.ofSeconds(2);
 
     private static volatile long lateUntil;
@@ -45,7 +45,7 @@ final class Deadline implements AutoCloseable {
         this.abort = abort;
     }
 
-    /** Runs {@code abort} after {@code limit}, unless the deadline is closed before. It must neither block nor throw. */
+    /** Runs {@code abort} after {@code limit}, unless the deadline is closed before. {@code abort} must neither block nor throw. */
     static Deadline after(Duration limit, Runnable abort) {
         synchronized (OPEN) {
             Deadline deadline = new Deadline(count++, now() + limit.toNanos(), abort);

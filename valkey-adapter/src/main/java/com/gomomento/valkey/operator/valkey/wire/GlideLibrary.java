@@ -27,7 +27,7 @@ public final class GlideLibrary {
         }
     }
 
-    /** The innermost cause. It names the file or symbol; the outer ones only say that something failed. */
+    /** Returns the innermost cause, which names the file or symbol. The outer exceptions only say that something failed. */
     private static Throwable root(Throwable failure) {
         Throwable root = failure;
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds out who has an address, before the password is sent there in plain text.
+ * Verifies which server listens at an address, before the password is sent there in plain text.
  *
  * <p>On the port for clients, a server tells nothing before a login. On the cluster bus, it answers anybody's PING with a PONG
  * that carries its node id, and does not remember the sender. The question does not contain the expected id.

@@ -2,11 +2,11 @@ package com.gomomento.valkey.operator.valkey.wire;
 
 import java.time.Duration;
 
-/** The limits of a port, for its rooms. The settings of the port describe each component. */
+/** The limits of a {@code GlideValkeyPort}, for the internal packages. Its {@code Settings} describe each component. */
 public record Limits(
         Duration knock, Duration observe, Duration command, Duration idle, int connections, int openingsAtOnce) {
 
-    /** Long enough for an observation that knocks and asks twice. */
+    /** Long enough for an observation that connects and asks twice. */
     public Duration longestObservation() {
         return knock.plus(observe).multipliedBy(2);
     }

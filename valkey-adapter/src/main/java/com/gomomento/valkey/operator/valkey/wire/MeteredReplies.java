@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * The bytes that a server sends, as far as they are replies in version 2 of Valkey's protocol and within a {@link ReplyBudget}. A reply is
- * charged with the size that it announces, so one that is too large is refused before anybody has made room for it.
+ * Passes on the bytes of a server while they are RESP2 replies within a {@link ReplyBudget}. A reply is charged with the size that it announces, so
+ * an oversized reply is refused before any memory is allocated for it.
  */
 final class MeteredReplies extends InputStream {
 

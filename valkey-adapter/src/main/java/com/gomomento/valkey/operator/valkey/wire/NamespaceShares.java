@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 
 /**
- * Divides what all clusters use together among their namespaces. One namespace can use up its own share, and no more. So servers that
- * are many, slow or talkative delay only the clusters of their own namespace.
+ * Divides the resources that all clusters share among their namespaces. A namespace can use up only its own share. So servers that are many or slow,
+ * or that send large replies, delay only the clusters of their own namespace.
  */
 public final class NamespaceShares {
 
-    /** What is scarce, with how much of it one namespace gets and how much there is. */
+    /** A shared resource, with its limit for one namespace and its limit for all namespaces. */
     public enum Good {
         /** Attempts to connect. Each holds a file descriptor, and at a dead Kubernetes node it does so for the whole time limit. */
         KNOCKS(512, 1024),
@@ -38,7 +38,7 @@ public final class NamespaceShares {
         }
     }
 
-    /** Something that was taken. Closing it gives it back. */
+    /** A part of a resource that is in use. Closing the loan releases it. */
     public interface Loan extends AutoCloseable {
         @Override
         void close();
@@ -48,7 +48,7 @@ public final class NamespaceShares {
     private final Map<String, Share> byNamespace = new HashMap<>();
     private final Map<String, Share> byIp = new ConcurrentHashMap<>();
 
-    /** For addresses that are asked for the first time. */
+    /** The share of addresses whose namespace is not known yet. */
     private final Share ofStrangers = new Share();
 
     private static Map<Good, Semaphore> semaphores(ToIntFunction<Good> amount) {
@@ -79,7 +79,7 @@ public final class NamespaceShares {
 
         private final Map<Good, Semaphore> own = semaphores(good -> good.ofOne);
 
-        /** Takes some of a good; empty if that much did not become free in time, or if the thread was interrupted. */
+        /** Takes some of a resource; empty if that much did not become free in time, or if the thread was interrupted. */
         public Optional<Loan> take(Good good, int amount, Duration patience) {
             long end = System.nanoTime() + patience.toNanos();
             Semaphore mine = Objects.requireNonNull(own.get(good));

@@ -36,8 +36,9 @@ public final class NoAnswer extends Exception {
     }
 
     /**
-     * Returns the failure of a wait that a late process may lose although the server has answered. A knock is no such wait, because it reads
-     * what has arrived before it gives up. So a dead server is never excused.
+     * Returns the failure of a wait that can time out because the operator itself was stalled, although the server has answered.
+     * {@link SocketProbe#knock} does not use this, because it reads what has arrived before it gives up. So a dead server is never blamed on the
+     * operator.
      */
     public static NoAnswer outOfTime(Unreachable.Reason reason, String detail) {
         return Deadline.isProcessLate() ? new NoAnswer(Unreachable.OPERATOR_LATE) : new NoAnswer(reason, detail);

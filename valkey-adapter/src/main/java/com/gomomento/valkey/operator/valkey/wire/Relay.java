@@ -57,7 +57,7 @@ final class Relay implements AutoCloseable {
         return replies;
     }
 
-    /** Completes with the reason why nothing passes any more. GLIDE is not told, or it would reconnect. */
+    /** Completes with the reason why the relay has stopped. GLIDE's connection stays open, because GLIDE would reconnect. */
     CompletableFuture<IOException> ended() {
         return ended;
     }

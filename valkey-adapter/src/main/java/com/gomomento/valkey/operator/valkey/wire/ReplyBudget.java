@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** How much a server may send in one round trip. Larger replies also need a turn, which they keep until they have been read. */
+/** How much a server may send in one round trip. Larger replies also need a turn from {@link NamespaceShares} until they have been read. */
 final class ReplyBudget implements AutoCloseable {
 
     /** The usual observation of a cluster of up to 50 nodes is smaller. */
@@ -51,7 +51,7 @@ final class ReplyBudget implements AutoCloseable {
                         : MOST_BYTES;
     }
 
-    /** Returns an allowance for other commands to the same server, which are due at the same time. */
+    /** Returns a budget for other commands to the same server, which are due at the same time. */
     ReplyBudget forOther(List<List<String>> others) {
         return new ReplyBudget(others, share, Duration.ofNanos(end - System.nanoTime()));
     }
@@ -104,7 +104,7 @@ final class ReplyBudget implements AutoCloseable {
         return String.join(" ", words.subList(0, WITH_SUBCOMMANDS.contains(words.getFirst()) ? 2 : 1));
     }
 
-    /** Keeps a turn in place of the one before. */
+    /** Keeps this turn, and releases the previous one. */
     private synchronized void hold(NamespaceShares.Loan turn) throws IOException {
         giveBack();
         if (closed) {

@@ -19,7 +19,7 @@ import java.util.List;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A plain socket to a server. With TLS it dials an address and verifies a name, shows a certificate, and reaches a server whose
+ * A plain socket to a server. With TLS it connects to an IP address, verifies a DNS name, shows a client certificate, and also accepts a server whose
  * certificate has expired (docs/adr/0018-tls.md).
  */
 public final class SocketLink implements Link {

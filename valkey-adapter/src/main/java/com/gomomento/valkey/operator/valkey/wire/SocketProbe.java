@@ -107,13 +107,13 @@ public final class SocketProbe {
         return new Unreachable(refused ? Reason.REFUSED : Reason.OTHER, "connecting failed: " + failure.getMessage());
     }
 
-    /** True if nothing listens on the port. The same exception also means an unreachable host, so its words decide. */
+    /** True if nothing listens on the port. The same exception also means an unreachable host, so its message decides. */
     private static boolean isRefusal(ConnectException failure) {
         return String.valueOf(failure.getMessage()).contains("refused");
     }
 
     /**
-     * Tries both ports of a server, without a word to it.
+     * Tries both ports of a server, without sending anything.
      *
      * @param limit for each port
      */

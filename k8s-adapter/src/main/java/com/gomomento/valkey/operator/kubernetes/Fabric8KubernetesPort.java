@@ -19,12 +19,12 @@ import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
 import com.gomomento.valkey.operator.core.port.RolloutPort;
 import com.gomomento.valkey.operator.core.port.VolumePort;
-import com.gomomento.valkey.operator.kubernetes.cache.FreshCopies;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
+import com.gomomento.valkey.operator.kubernetes.cache.UncachedLists;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
@@ -40,6 +40,7 @@ import com.gomomento.valkey.operator.kubernetes.watch.Watches;
 import com.gomomento.valkey.operator.kubernetes.write.BackupWriter;
 import com.gomomento.valkey.operator.kubernetes.write.ClientWriter;
 import com.gomomento.valkey.operator.kubernetes.write.EventWriter;
+import com.gomomento.valkey.operator.kubernetes.write.InternalSecretWriter;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesLoadPort;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesRolloutPort;
@@ -47,7 +48,6 @@ import com.gomomento.valkey.operator.kubernetes.write.MoverImage;
 import com.gomomento.valkey.operator.kubernetes.write.ObjectWriter;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
 import com.gomomento.valkey.operator.kubernetes.write.ParallelActions;
-import com.gomomento.valkey.operator.kubernetes.write.SecretWriter;
 import com.gomomento.valkey.operator.kubernetes.write.StatusWriter;
 import com.gomomento.valkey.operator.kubernetes.write.VolumeWriter;
 import io.fabric8.kubernetes.client.Config;
@@ -91,15 +91,15 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final ParallelActions parallel;
 
     private Fabric8KubernetesPort(
-            Config config, Journal journal, InstantSource clock, CallTimeouts pace, Mirror mirror) {
+            Config config, Journal journal, InstantSource clock, CallTimeouts timeouts, Mirror mirror) {
         this.mirror = mirror;
-        this.api = new ApiServer(config, pace);
-        this.parallel = new ParallelActions(pace.call());
+        this.api = new ApiServer(config, timeouts);
+        this.parallel = new ParallelActions(timeouts.call());
         this.writer = new OwnedWriter(api, mirror);
-        this.secrets = new ReferencedSecrets(api, mirror.memory, journal, clock, pace);
+        this.secrets = new ReferencedSecrets(api, mirror.memory, journal, clock, timeouts);
         KnownCredentials known = new KnownCredentials();
-        this.watches = new Watches(api, mirror, writer, journal, clock, pace);
-        Observer observer = new Observer(mirror, api, known);
+        this.watches = new Watches(api, mirror, writer, journal, clock, timeouts);
+        ClusterObserver observer = new ClusterObserver(mirror, api, known);
         this.events = new EventWriter(api, journal, clock);
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.rollouts = new KubernetesRolloutPort(api, mirror);
@@ -118,7 +118,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
                 backupViews,
                 new VolumeViews(mirror, watches, volumes, new StorageClasses(api)),
                 new ObjectViews(api, mirror, watches),
-                new FreshCopies(api, mirror));
+                new UncachedLists(api, mirror));
         this.adoption = new V06Objects(api, mirror, snapshots::complete, clock);
         this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
@@ -157,13 +157,13 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         return connect(config, journal, clock, CallTimeouts.USUAL);
     }
 
-    static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock, CallTimeouts pace) {
-        return connect(config, journal, clock, pace, new Mirror());
+    static Fabric8KubernetesPort connect(Config config, Journal journal, InstantSource clock, CallTimeouts timeouts) {
+        return connect(config, journal, clock, timeouts, new Mirror());
     }
 
     static Fabric8KubernetesPort connect(
-            Config config, Journal journal, InstantSource clock, CallTimeouts pace, Mirror mirror) {
-        return new Fabric8KubernetesPort(config, journal, clock, pace, mirror);
+            Config config, Journal journal, InstantSource clock, CallTimeouts timeouts, Mirror mirror) {
+        return new Fabric8KubernetesPort(config, journal, clock, timeouts, mirror);
     }
 
     /** Watches one namespace only, so that a Role is enough for all that is in namespaces. Call it before {@link #start}. */
@@ -255,7 +255,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     @Override
     public ActionResult write(ClusterDeclaration owner, SecretWrite write) {
-        return new SecretWriter(writer, mirror).write(owner, write);
+        return new InternalSecretWriter(writer, mirror).write(owner, write);
     }
 
     @Override

@@ -11,11 +11,11 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Undecodable;
-import com.gomomento.valkey.operator.kubernetes.cache.FreshCopies;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
+import com.gomomento.valkey.operator.kubernetes.cache.UncachedLists;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
@@ -34,13 +34,13 @@ record Snapshots(
         ApiServer api,
         Mirror mirror,
         OwnedWriter writer,
-        Observer observer,
+        ClusterObserver observer,
         ReferencedSecrets secrets,
         NamespaceLabels namespaces,
         BackupViews backups,
         VolumeViews volumes,
         ObjectViews objects,
-        FreshCopies copies) {
+        UncachedLists copies) {
 
     Snapshot observe(ClusterKey key) {
         return switch (objects.leftovers(key)) {
@@ -107,7 +107,7 @@ record Snapshots(
                         || namespaces.read(key.namespace()) instanceof Decoded.Usable)
                 && secrets.reread(key)
                 && copies.read(cluster)
-                && Observer.reads(ResourceKind.SECRET, key).stream()
+                && ClusterObserver.reads(ResourceKind.SECRET, key).stream()
                         .allMatch(own -> writer.fetch(ResourceKind.SECRET, own).conclusive());
     }
 }

@@ -13,9 +13,9 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.ApplyAclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateCredentials;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ActionResult.Applied;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
@@ -130,7 +130,7 @@ class CredentialsTest {
         }
 
         Optional<AclFile> filesInPlace() {
-            return Observer.accessFile(mirror, OWNER);
+            return ClusterObserver.accessFile(mirror, OWNER);
         }
     }
 
@@ -149,7 +149,7 @@ class CredentialsTest {
 
         stored.remove(INTERNAL);
         Life second = new Life();
-        assertThat(Observer.credentialsInUse(second.mirror, second.known, OWNER))
+        assertThat(ClusterObserver.credentialsInUse(second.mirror, second.known, OWNER))
                 .as("the passwords in use until the Secret is back")
                 .isEqualTo(before);
 

@@ -14,9 +14,9 @@ import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
-import com.gomomento.valkey.operator.kubernetes.cache.Admission;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.MirrorAdmission;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
@@ -71,7 +71,7 @@ class CrowdedNamespaceTest {
     void aClusterWithTooManyPodsIsHaltedUntilTheyAreGone() throws Exception {
         cluster("loud", "forged", "");
         cluster("loud", "beside", "");
-        pods("loud", "forged", "forged", Admission.MOST_PER_CLUSTER + 1);
+        pods("loud", "forged", "forged", MirrorAdmission.MOST_PER_CLUSTER + 1);
         pods("loud", "real", "beside", 2);
         start();
 
@@ -85,7 +85,7 @@ class CrowdedNamespaceTest {
         objects.remove(ResourceKind.POD.path(first));
         mirror.pods.observedGone(first, "forged-0", System.nanoTime());
         await(() -> observe("loud", "forged") instanceof Present);
-        assertThat(present("loud", "forged").view().pods()).hasSize(Admission.MOST_PER_CLUSTER);
+        assertThat(present("loud", "forged").view().pods()).hasSize(MirrorAdmission.MOST_PER_CLUSTER);
     }
 
     @Test

@@ -21,7 +21,7 @@ import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
 import com.gomomento.valkey.operator.valkey.failover.Failovers;
 import com.gomomento.valkey.operator.valkey.failover.HeldConnections;
 import com.gomomento.valkey.operator.valkey.read.LoadReader;
-import com.gomomento.valkey.operator.valkey.read.Observer;
+import com.gomomento.valkey.operator.valkey.read.ServerObserver;
 import com.gomomento.valkey.operator.valkey.read.SlotSizesReader;
 import com.gomomento.valkey.operator.valkey.wire.Connections;
 import com.gomomento.valkey.operator.valkey.wire.FanOut;
@@ -50,7 +50,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     private final InstantSource clock;
     private final Connections connections;
     private final FanOut fanOut;
-    private final Observer observer;
+    private final ServerObserver observer;
     private final ValkeyCommands executor;
     private final ValkeyCommands onSockets;
     private final HeldConnections held;
@@ -91,7 +91,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
                 && Transport.GLIDE.whyUnavailable().isEmpty();
         this.connections = new Connections(limits, glide, System::nanoTime);
         this.fanOut = new FanOut();
-        this.observer = new Observer(connections, fanOut, limits);
+        this.observer = new ServerObserver(connections, fanOut, limits);
         this.executor = new ValkeyCommands(connections, fanOut, limits);
         this.onSockets = new ValkeyCommands(connections.sockets(), fanOut, limits);
         this.certificates = new Certificates(connections, fanOut, limits);
@@ -232,7 +232,7 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
         }
         return connections
                 .share(target)
-                .take(NamespaceShares.Good.LINES, targets.size(), limits.longestAction())
+                .take(NamespaceShares.Resource.LINES, targets.size(), limits.longestAction())
                 .map(lines -> {
                     try (lines) {
                         return (action instanceof ValkeyAction.Failover ? onSockets : executor).run(targets, action);

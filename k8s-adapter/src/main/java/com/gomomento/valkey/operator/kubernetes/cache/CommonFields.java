@@ -33,7 +33,7 @@ public record CommonFields(
                 .map(known -> new CommonFields(
                         Marks.of(known, new Metadata(object.labels(), object.annotations())),
                         Leftovers.note(object),
-                        Leftovers.read(known, object, key -> Observer.reads(kind, key)),
+                        Leftovers.read(known, object, key -> ClusterObserver.reads(kind, key)),
                         Optional.empty()))
                 .filter(common -> !common.equals(NONE));
     }

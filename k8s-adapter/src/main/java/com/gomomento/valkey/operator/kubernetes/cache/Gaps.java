@@ -16,10 +16,10 @@ public final class Gaps {
     private record Mark(long at, String sentence) {}
 
     /** Objects were left out whose cluster was not known. It may become known later. */
-    private record Strangers(Mark first, long last, Optional<Long> listedAt) {}
+    private record UnknownClusters(Mark first, long last, Optional<Long> listedAt) {}
 
     private final Map<String, Map<String, Mark>> clusters = new HashMap<>();
-    private final Map<String, Strangers> strangers = new HashMap<>();
+    private final Map<String, UnknownClusters> unknown = new HashMap<>();
 
     public synchronized void ofCluster(String namespace, String uid, String sentence) {
         clusters.computeIfAbsent(namespace, _ -> new HashMap<>()).put(uid, new Mark(System.nanoTime(), sentence));
@@ -27,30 +27,30 @@ public final class Gaps {
 
     /** {@code at} is a time before the cluster was found to be unknown. */
     synchronized void ofUnknownCluster(String namespace, long at, String sentence) {
-        strangers.merge(
+        unknown.merge(
                 namespace,
-                new Strangers(new Mark(at, sentence), at, Optional.empty()),
-                (earlier, _) -> new Strangers(earlier.first(), at, earlier.listedAt()));
+                new UnknownClusters(new Mark(at, sentence), at, Optional.empty()),
+                (earlier, _) -> new UnknownClusters(earlier.first(), at, earlier.listedAt()));
     }
 
     /** Returns why objects of a cluster may be missing. */
     synchronized Optional<String> of(String namespace, String uid, long knownSince) {
-        if (clusters.isEmpty() && strangers.isEmpty()) {
+        if (clusters.isEmpty() && unknown.isEmpty()) {
             return Optional.empty();
         }
         return Optional.ofNullable(clusters.getOrDefault(namespace, Map.of()).get(uid))
-                .or(() -> Optional.ofNullable(strangers.get(namespace))
+                .or(() -> Optional.ofNullable(unknown.get(namespace))
                         .filter(gap -> gap.first().at() - knownSince <= 0
                                 && gap.listedAt()
                                         .filter(at -> at - knownSince > 0)
                                         .isEmpty())
-                        .map(Strangers::first))
+                        .map(UnknownClusters::first))
                 .map(Mark::sentence);
     }
 
     public synchronized Set<String> namespaces() {
         Set<String> all = new TreeSet<>(clusters.keySet());
-        all.addAll(strangers.keySet());
+        all.addAll(unknown.keySet());
         return all;
     }
 
@@ -60,8 +60,10 @@ public final class Gaps {
             marks.values().removeIf(mark -> mark.at() - asked < 0);
             return marks.isEmpty() ? null : marks;
         });
-        strangers.computeIfPresent(
+        unknown.computeIfPresent(
                 namespace,
-                (_, gap) -> gap.last() - asked < 0 ? null : new Strangers(gap.first(), gap.last(), Optional.of(asked)));
+                (_, gap) -> gap.last() - asked < 0
+                        ? null
+                        : new UnknownClusters(gap.first(), gap.last(), Optional.of(asked)));
     }
 }

@@ -62,8 +62,8 @@ public final class KindCache<T> {
     private volatile String path;
     private final Optional<String> selector;
     private final TreeMap<ObjectName, Slot<T>> slots = new TreeMap<>();
-    private final DecodeLimits intake;
-    private final Admission admission;
+    private final DecodeLimits limits;
+    private final MirrorAdmission admission;
 
     private final Index<T> byOwner = new Index<>(object -> object.owner().map(Cached.Owner::uid));
     private final Index<T> leftovers = new Index<>(object -> object.leftover().map(Leftovers.Seen::cluster));
@@ -81,7 +81,7 @@ public final class KindCache<T> {
      *
      * @param reader extracts what is kept of an object; it must accept every object
      */
-    KindCache(ResourceKind kind, Function<KubeObject, T> reader, Admission admission) {
+    KindCache(ResourceKind kind, Function<KubeObject, T> reader, MirrorAdmission admission) {
         this(
                 kind,
                 reader,
@@ -93,12 +93,12 @@ public final class KindCache<T> {
     }
 
     /** Creates an empty mirror of a single object, whatever its labels. The reader must keep its value within a budget. */
-    public KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only, DecodeLimits intake) {
+    public KindCache(ResourceKind kind, Function<KubeObject, T> reader, ObjectName only, DecodeLimits limits) {
         this(
                 kind,
                 reader,
-                intake,
-                Admission.unlimited(kind),
+                limits,
+                MirrorAdmission.unlimited(kind),
                 kind.path(only.namespace()),
                 Optional.of("fieldSelector=metadata.name%3D" + only.name()));
     }
@@ -106,11 +106,11 @@ public final class KindCache<T> {
     private KindCache(
             ResourceKind kind,
             Function<KubeObject, T> reader,
-            DecodeLimits intake,
-            Admission admission,
+            DecodeLimits limits,
+            MirrorAdmission admission,
             String path,
             Optional<String> selector) {
-        this.intake = intake;
+        this.limits = limits;
         this.admission = admission;
         this.kind = kind;
         this.reader = reader;
@@ -128,11 +128,11 @@ public final class KindCache<T> {
         byValue = new Index<>(object -> key.apply(object.value()));
     }
 
-    public DecodeLimits intake() {
-        return intake;
+    public DecodeLimits limits() {
+        return limits;
     }
 
-    /** See {@link Admission#sweep}. */
+    /** See {@link MirrorAdmission#sweep}. */
     public synchronized void sweep() {
         admission.sweep();
     }
@@ -174,7 +174,7 @@ public final class KindCache<T> {
     /** As {@link #reread}, but returns the reason for a failure. */
     public Optional<String> whyUnread(ApiServer api, ObjectName name) {
         Optional<String> known = get(name).map(Cached::uid);
-        Answer answer = api.get(kind.path(name), intake);
+        Answer answer = api.get(kind.path(name), limits);
         if (answer.successful()) {
             seen(answer.body(), System.nanoTime());
         } else if (answer.notFound()) {

@@ -47,7 +47,7 @@ public final class KindWatch<T> implements Runnable {
     private final Predicate<Cached<T>> keeps;
     private final Journal journal;
     private final InstantSource clock;
-    private final CallTimeouts pace;
+    private final CallTimeouts timeouts;
     private final Lists lists;
     private final CountDownLatch synced = new CountDownLatch(1);
     private volatile Trouble trouble = Trouble.NONE;
@@ -86,7 +86,7 @@ public final class KindWatch<T> implements Runnable {
             Predicate<Cached<T>> keeps,
             Journal journal,
             InstantSource clock,
-            CallTimeouts pace) {
+            CallTimeouts timeouts) {
         this.kind = cache.kind();
         this.api = api;
         this.cache = cache;
@@ -94,8 +94,8 @@ public final class KindWatch<T> implements Runnable {
         this.keeps = keeps;
         this.journal = journal;
         this.clock = clock;
-        this.pace = pace;
-        this.lists = new Lists(api, cache.intake(), pace.list());
+        this.timeouts = timeouts;
+        this.lists = new Lists(api, cache.limits(), timeouts.list());
     }
 
     /** Reaches zero when the first list is in the mirror. */
@@ -156,16 +156,16 @@ public final class KindWatch<T> implements Runnable {
         String heard = version;
         int tries = 0;
         while (tries < TRIES_UNTIL_LIST) {
-            long seconds = pace.watch().toSeconds();
+            long seconds = timeouts.watch().toSeconds();
             seconds += ThreadLocalRandom.current().nextLong(1 + seconds / 2);
             long opened = System.nanoTime();
-            try (WatchStream stream = api.stream(watchPath(heard, seconds), pace.call())) {
+            try (WatchStream stream = api.stream(watchPath(heard, seconds), timeouts.call())) {
                 if (!brokeBeforeEvent) {
                     clearTrouble();
                 }
                 brokeBeforeEvent = true;
-                long deadline =
-                        opened + Duration.ofSeconds(seconds).plus(pace.slack()).toNanos();
+                long deadline = opened
+                        + Duration.ofSeconds(seconds).plus(timeouts.slack()).toNanos();
                 while (stream.hasMore(deadline)) {
                     heard = take(stream.line(deadline), heard);
                     markWorking();
@@ -203,7 +203,7 @@ public final class KindWatch<T> implements Runnable {
     private String take(InputStream line, String heard) throws WatchFailure {
         KubeObject event;
         try {
-            event = JsonReader.event(line, cache.intake());
+            event = JsonReader.event(line, cache.limits());
         } catch (IOException e) {
             throw new WatchFailure(String.valueOf(e.getMessage()), false);
         }

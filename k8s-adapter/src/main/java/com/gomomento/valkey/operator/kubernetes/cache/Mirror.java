@@ -96,7 +96,7 @@ public final class Mirror {
         return new KindCache<>(
                 kind,
                 reader,
-                new Admission(
+                new MirrorAdmission(
                         kind,
                         memory,
                         (namespace, uid) -> clusters.since(namespace, uid).isPresent(),
@@ -157,7 +157,7 @@ public final class Mirror {
     }
 
     /** The clusters with a pod on this Kubernetes node. */
-    public List<ClusterKey> tenantsOf(String machine) {
+    public List<ClusterKey> clustersOn(String machine) {
         return pods.all().stream()
                 .filter(pod -> pod.value() instanceof Decoded.Usable<PodView>(PodView view)
                         && view.machine().equals(Optional.of(machine)))

@@ -61,7 +61,7 @@ public final class ApiServer implements AutoCloseable {
     private final Duration deadline;
     private final ConcurrentCalls turns = new ConcurrentCalls(CALLS_IN_FLIGHT, CALLS_PER_NAMESPACE);
 
-    public ApiServer(Config config, CallTimeouts pace) {
+    public ApiServer(Config config, CallTimeouts timeouts) {
         config.setHttp2Disable(true);
         config.setRequestRetryBackoffLimit(0);
         this.http = new LightHttpClientFactory()
@@ -69,7 +69,7 @@ public final class ApiServer implements AutoCloseable {
                 .addOrReplaceInterceptor(WIRE_LOG, null)
                 .build();
         this.server = config.getMasterUrl().replaceAll("/+$", "");
-        this.deadline = pace.call();
+        this.deadline = timeouts.call();
     }
 
     /** Returns how many calls run or wait for their turn. */
@@ -83,13 +83,13 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Reads {@code path}, and decodes only so much of the answer. */
-    public Answer get(String path, DecodeLimits intake) {
-        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, JSON);
+    public Answer get(String path, DecodeLimits limits) {
+        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, limits, JSON);
     }
 
     /** Reads only the metadata of one object, however large its content is. */
-    public Answer metadata(String path, DecodeLimits intake) {
-        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, intake, METADATA_ONLY);
+    public Answer metadata(String path, DecodeLimits limits) {
+        return call(http.newHttpRequestBuilder(), path, LONGEST_CALL, limits, METADATA_ONLY);
     }
 
     /** Returns a reader of lists that waits as long as other calls do. */
@@ -192,14 +192,14 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private Answer call(
-            HttpRequest.Builder builder, String path, Duration longest, DecodeLimits intake, String accept) {
+            HttpRequest.Builder builder, String path, Duration longest, DecodeLimits limits, String accept) {
         HttpRequest request = builder.uri(address(path))
                 .header("Accept", accept)
                 .timeout(longest.toMillis(), TimeUnit.MILLISECONDS)
                 .build();
         Matcher namespace = NAMESPACE.matcher(path);
         try {
-            return turns.take(namespace.find() ? namespace.group(1) : "", deadline, () -> exchange(request, intake))
+            return turns.take(namespace.find() ? namespace.group(1) : "", deadline, () -> exchange(request, limits))
                     .orElseGet(() -> new Answer.NotSent("not sent, because " + CALLS_IN_FLIGHT + " other calls, or "
                             + CALLS_PER_NAMESPACE + " of this namespace, are still waiting for the API server"));
         } catch (InterruptedException e) {
@@ -208,14 +208,14 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private Answer exchange(HttpRequest request, DecodeLimits intake) throws InterruptedException {
+    private Answer exchange(HttpRequest request, DecodeLimits limits) throws InterruptedException {
         long end = System.nanoTime() + deadline.toNanos();
         WatchStream stream = new WatchStream();
         CompletableFuture<HttpResponse<AsyncBody>> opening = open(request, stream);
         try (stream) {
             HttpResponse<AsyncBody> response = opening.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             stream.begin(response);
-            return answer(response.code(), stream.bytes(end), intake);
+            return answer(response.code(), stream.bytes(end), limits);
         } catch (IOException e) {
             return new Answer.Silence(
                     System.nanoTime() - end >= 0
@@ -269,9 +269,9 @@ public final class ApiServer implements AutoCloseable {
      * Reads an answer. One that is not JSON comes from a proxy. Below code 500 it counts as no answer, because a
      * proxy's 404 does not mean that the object is missing.
      */
-    private static Answer answer(int code, InputStream text, DecodeLimits intake) throws IOException {
+    private static Answer answer(int code, InputStream text, DecodeLimits limits) throws IOException {
         try {
-            Answer reply = new Answer.Reply(code, JsonReader.object(text, intake));
+            Answer reply = new Answer.Reply(code, JsonReader.object(text, limits));
             // Only a connection whose answer was read to its end is used again.
             text.transferTo(OutputStream.nullOutputStream());
             return reply;

@@ -48,7 +48,7 @@ public final class JsonReader implements AutoCloseable {
                     .build())
             .build();
 
-    private final DecodeLimits intake;
+    private final DecodeLimits limits;
     private final ClippedTexts texts;
     private final JsonParser parser;
 
@@ -68,30 +68,30 @@ public final class JsonReader implements AutoCloseable {
         KubeObject from(JsonReader reader) throws IOException;
     }
 
-    private JsonReader(InputStream json, DecodeLimits intake) throws IOException {
-        this.intake = intake;
-        this.texts = new ClippedTexts(json, intake.longestText());
+    private JsonReader(InputStream json, DecodeLimits limits) throws IOException {
+        this.limits = limits;
+        this.texts = new ClippedTexts(json, limits.longestText());
         this.parser = FACTORY.createParser(texts);
     }
 
     /** Reads one object. */
-    static KubeObject object(InputStream json, DecodeLimits intake) throws IOException {
-        return read(json, intake, "the answer is not a JSON object", JsonReader::resource);
+    static KubeObject object(InputStream json, DecodeLimits limits) throws IOException {
+        return read(json, limits, "the answer is not a JSON object", JsonReader::resource);
     }
 
     /** Reads one event of a watch: its {@code type} and its {@code object}. */
-    public static KubeObject event(InputStream json, DecodeLimits intake) throws IOException {
-        return read(json, intake, "the watch sent an event that is not JSON", reader -> reader.envelope(_ -> {}));
+    public static KubeObject event(InputStream json, DecodeLimits limits) throws IOException {
+        return read(json, limits, "the watch sent an event that is not JSON", reader -> reader.envelope(_ -> {}));
     }
 
     /** Reads a list. Each item goes to {@code items} as soon as it is read. Returns the other fields of the list. */
-    static KubeObject list(InputStream json, DecodeLimits intake, Consumer<KubeObject> items) throws IOException {
-        return read(json, intake, "the answer is incomplete or not a JSON list", reader -> reader.envelope(items));
+    static KubeObject list(InputStream json, DecodeLimits limits, Consumer<KubeObject> items) throws IOException {
+        return read(json, limits, "the answer is incomplete or not a JSON list", reader -> reader.envelope(items));
     }
 
-    private static KubeObject read(InputStream json, DecodeLimits intake, String otherwise, Reading reading)
+    private static KubeObject read(InputStream json, DecodeLimits limits, String otherwise, Reading reading)
             throws IOException {
-        try (JsonReader reader = new JsonReader(json, intake)) {
+        try (JsonReader reader = new JsonReader(json, limits)) {
             if (reader.parser.nextToken() != JsonToken.START_OBJECT) {
                 throw new NotJson(otherwise);
             }
@@ -125,7 +125,7 @@ public final class JsonReader implements AutoCloseable {
         List<String> leftOut = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = name();
-            room = intake.largestPart();
+            room = limits.largestPart();
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 fields.put(name, part(name, leftOut));
             } else {
@@ -151,7 +151,7 @@ public final class JsonReader implements AutoCloseable {
                 fields.put(KubeObject.MANAGED, true);
             } else if (metadata && name.equals("ownerReferences") && first == JsonToken.START_ARRAY) {
                 fields.put(name, owners());
-            } else if (part.equals("data") && !intake.dataKeys().test(name)) {
+            } else if (part.equals("data") && !limits.dataKeys().test(name)) {
                 parser.skipChildren();
                 if (fields.size() < MOST_NAMED && name.length() <= LONGEST_NAME) {
                     // A message about a missing key names the keys that are there.

@@ -20,13 +20,13 @@ public final class Lists {
     private static final String PAGE = "limit=100";
 
     private final ApiServer api;
-    private final DecodeLimits intake;
+    private final DecodeLimits limits;
     private final Duration patience;
     private boolean paged;
 
-    public Lists(ApiServer api, DecodeLimits intake, Duration patience) {
+    public Lists(ApiServer api, DecodeLimits limits, Duration patience) {
         this.api = api;
-        this.intake = intake;
+        this.limits = limits;
         this.patience = patience;
     }
 
@@ -46,7 +46,7 @@ public final class Lists {
         boolean whole = false;
         try (WatchStream answer = api.list(path, patience);
                 InputStream json = answer.bytes(asked + patience.toNanos())) {
-            KubeObject rest = JsonReader.list(json, intake, items);
+            KubeObject rest = JsonReader.list(json, limits, items);
             whole = true;
             return rest.metadata();
         } catch (IOException e) {

@@ -83,8 +83,8 @@ public final class Leftovers {
                         ? Optional.of(new Leftover.Node(object.at("status").text("podUID")))
                         : Optional.empty();
             case MOVER ->
-                plain.filter(
-                        _ -> ReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
+                plain.filter(_ ->
+                        VolumeReaderPods.read(object).isPresent() || isOfMover(name, user -> Names.mover(key, user)));
             case ENDPOINT_SLICE ->
                 plain.filter(_ -> Stream.of(ServiceName.values())
                                 .anyMatch(service -> suffix.startsWith("-" + service.suffix()))

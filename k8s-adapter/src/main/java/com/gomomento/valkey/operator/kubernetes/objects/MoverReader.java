@@ -38,7 +38,7 @@ public final class MoverReader {
 
     /** Reads a pod with the label of movers. */
     public static Seen read(KubeObject pod) {
-        return new Seen(mover(pod), ReaderPods.read(pod));
+        return new Seen(mover(pod), VolumeReaderPods.read(pod));
     }
 
     private static Optional<Mover> mover(KubeObject pod) {

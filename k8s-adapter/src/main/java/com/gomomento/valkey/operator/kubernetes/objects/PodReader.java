@@ -61,9 +61,9 @@ final class PodReader {
                 exit(status, phase),
                 pod.labels(),
                 annotations,
-                PodSizing.read(pod),
+                ServerLimitsReader.read(pod),
                 tolerations(pod.at("spec")),
-                PodSizing.details(pod).withVolume(VolumeClaimManifests.mountedBy(pod)));
+                ServerLimitsReader.details(pod).withVolume(VolumeClaimManifests.mountedBy(pod)));
     }
 
     /**

@@ -3,8 +3,8 @@ package com.gomomento.valkey.operator.kubernetes.v06;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
-import com.gomomento.valkey.operator.kubernetes.cache.Admission;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.MirrorAdmission;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
@@ -37,8 +37,8 @@ record V06Calls(ApiServer api) {
                 if (isOf(cluster, node)) {
                     nodes.add(whole(node));
                 }
-                if (nodes.size() > Admission.MOST_PER_CLUSTER) {
-                    throw new Failure("the cluster has more than " + Admission.MOST_PER_CLUSTER + " ValkeyNodes");
+                if (nodes.size() > MirrorAdmission.MOST_PER_CLUSTER) {
+                    throw new Failure("the cluster has more than " + MirrorAdmission.MOST_PER_CLUSTER + " ValkeyNodes");
                 }
             });
         } catch (WatchFailure e) {

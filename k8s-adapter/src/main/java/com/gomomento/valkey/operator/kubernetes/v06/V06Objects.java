@@ -15,8 +15,8 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -100,7 +100,7 @@ public final class V06Objects implements AdoptionPort {
                     ? Map.of()
                     : MirrorEntries.wholeSecret(calls.owned(ResourceKind.SECRET, V06Calls.passwords(cluster), cluster))
                             .data();
-            Tenant tenant = Observer.tenant(mirror.clusters
+            Tenant tenant = ClusterObserver.tenant(mirror.clusters
                     .get(ObjectName.of(cluster.key()))
                     .map(Cached::value)
                     .filter(seen -> Mirror.readable(seen.declaration()).isPresent())
@@ -114,7 +114,7 @@ public final class V06Objects implements AdoptionPort {
                             running,
                             users,
                             SecretText.of(passwords.getOrDefault(Names.OPERATOR_PASSWORD_KEY, "missing")),
-                            Observer.credentials(mirror, cluster));
+                            ClusterObserver.credentials(mirror, cluster));
             };
         } catch (V06Calls.Failure e) {
             return new Unclear(e.words);

@@ -98,10 +98,10 @@ final class NamedSecret implements AutoCloseable {
         return cache.get(key.name()).map(Cached::value);
     }
 
-    void watch(ApiServer api, Journal journal, InstantSource clock, CallTimeouts pace) {
+    void watch(ApiServer api, Journal journal, InstantSource clock, CallTimeouts timeouts) {
         watch = Optional.of(Thread.ofVirtual()
                 .name("kubernetes-watch-" + key.name().name())
-                .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, pace)));
+                .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, timeouts)));
     }
 
     /** Reads the Secret from the API server. Returns the reason if it doesn't say how the Secret is. */
@@ -109,7 +109,7 @@ final class NamedSecret implements AutoCloseable {
         Optional<String> version = cache.get(key.name()).map(Cached::resourceVersion);
         if (known && !crowdedOut && version.isPresent()) {
             // This is asked often, and the keys that nobody needs may have a megabyte.
-            Answer answer = api.metadata(key.kind().path(key.name()), cache.intake());
+            Answer answer = api.metadata(key.kind().path(key.name()), cache.limits());
             if (!(answer instanceof Answer.Reply)) {
                 return Optional.of(answer.words());
             }

@@ -50,19 +50,20 @@ public final class ReferencedSecrets implements AutoCloseable {
     private final Budgets budgets;
     private final Journal journal;
     private final InstantSource clock;
-    private final CallTimeouts pace;
+    private final CallTimeouts timeouts;
     private final Map<NamedSecret.Key, NamedSecret> secrets = new HashMap<>();
     private final Map<ClusterKey, Set<NamedSecret>> used = new HashMap<>();
     private final Map<String, Integer> watches = new HashMap<>();
     private final Map<String, Thread> pollers = new ConcurrentHashMap<>();
     private volatile WakeListener listener = (_, _) -> {};
 
-    public ReferencedSecrets(ApiServer api, Budgets budgets, Journal journal, InstantSource clock, CallTimeouts pace) {
+    public ReferencedSecrets(
+            ApiServer api, Budgets budgets, Journal journal, InstantSource clock, CallTimeouts timeouts) {
         this.api = api;
         this.budgets = budgets;
         this.journal = journal;
         this.clock = clock;
-        this.pace = pace;
+        this.timeouts = timeouts;
     }
 
     public void start(WakeListener wakes) {
@@ -157,7 +158,7 @@ public final class ReferencedSecrets implements AutoCloseable {
         used.computeIfAbsent(cluster, _ -> new HashSet<>()).add(secret);
         if (!secret.watched() && mayWatch(namespace)) {
             watches.merge(namespace, 1, Integer::sum);
-            secret.watch(api, journal, clock, pace);
+            secret.watch(api, journal, clock, timeouts);
         }
         if (secret.needsPolls()) {
             pollers.computeIfAbsent(
@@ -211,7 +212,7 @@ public final class ReferencedSecrets implements AutoCloseable {
     }
 
     private Duration pollPause() {
-        return pace.watch().compareTo(POLL) < 0 ? pace.watch() : POLL;
+        return timeouts.watch().compareTo(POLL) < 0 ? timeouts.watch() : POLL;
     }
 
     private synchronized List<NamedSecret> polled(String namespace) {

@@ -54,30 +54,30 @@ final class Relisting implements Runnable {
     private final ApiServer api;
     private final Mirror mirror;
     private final StrayPods strayPods;
-    private final Consumer<String> recounted;
+    private final Consumer<String> afterRound;
     private final Journal journal;
     private final InstantSource clock;
-    private final CallTimeouts pace;
+    private final CallTimeouts timeouts;
     private final Lists lists;
     private final Map<String, Round> rounds = new HashMap<>();
 
-    /** {@code recounted} is called with a namespace after each of its rounds. */
+    /** {@code afterRound} is called with a namespace after each of its rounds. */
     Relisting(
             ApiServer api,
             Mirror mirror,
             StrayPods strayPods,
-            Consumer<String> recounted,
+            Consumer<String> afterRound,
             Journal journal,
             InstantSource clock,
-            CallTimeouts pace) {
+            CallTimeouts timeouts) {
         this.api = api;
         this.mirror = mirror;
         this.strayPods = strayPods;
-        this.recounted = recounted;
+        this.afterRound = afterRound;
         this.journal = journal;
         this.clock = clock;
-        this.pace = pace;
-        this.lists = new Lists(api, DecodeLimits.USUAL, pace.list());
+        this.timeouts = timeouts;
+        this.lists = new Lists(api, DecodeLimits.USUAL, timeouts.list());
     }
 
     /** Runs until its thread is interrupted. */
@@ -118,7 +118,7 @@ final class Relisting implements Runnable {
                 warn(kind, namespace, "broken invariant: " + e.getClass().getName());
             }
         }
-        recounted.accept(namespace);
+        afterRound.accept(namespace);
         long end = System.nanoTime();
         Duration pause = Duration.ofNanos(Math.min(2 * lastPause.toNanos(), LONGEST_PAUSE.toNanos()));
         return new Round(end + Math.max(pause.toNanos(), IDLE_FACTOR * (end - begin)), pause);
@@ -175,7 +175,7 @@ final class Relisting implements Runnable {
      * @param attempts for each pod
      */
     void findUnlistedPods(List<Cached<Decoded<NodeRecord>>> nodes, int attempts) throws InterruptedException {
-        long end = System.nanoTime() + 2 * pace.call().toNanos() + (attempts - 1) * StrayPods.PAUSE.toNanos();
+        long end = System.nanoTime() + 2 * timeouts.call().toNanos() + (attempts - 1) * StrayPods.PAUSE.toNanos();
         for (Cached<Decoded<NodeRecord>> node : nodes) {
             if (node.value() instanceof Decoded.Usable<NodeRecord>(NodeRecord read)
                     && read.status().podUid().isPresent()

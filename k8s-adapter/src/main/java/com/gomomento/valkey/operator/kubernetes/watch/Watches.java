@@ -56,20 +56,25 @@ public final class Watches implements AutoCloseable {
     private final StrayPods strayPods;
     private final Journal journal;
     private final SortedMap<ResourceKind, KindWatch<?>> watches = new TreeMap<>();
-    private final Relisting recount;
+    private final Relisting relisting;
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile boolean startedWithoutClaims;
     private volatile WakeListener listener = (_, _) -> {};
 
     public Watches(
-            ApiServer api, Mirror mirror, OwnedWriter writer, Journal journal, InstantSource clock, CallTimeouts pace) {
+            ApiServer api,
+            Mirror mirror,
+            OwnedWriter writer,
+            Journal journal,
+            InstantSource clock,
+            CallTimeouts timeouts) {
         this.mirror = mirror;
         this.strayPods = new StrayPods(writer, mirror.pods, change -> changed(ResourceKind.POD, change), journal);
         this.journal = journal;
-        this.recount = new Relisting(api, mirror, strayPods, this::wakeNamespace, journal, clock, pace);
+        this.relisting = new Relisting(api, mirror, strayPods, this::wakeNamespace, journal, clock, timeouts);
         for (ResourceKind kind : ResourceKind.values()) {
-            watches.put(kind, watch(mirror.of(kind), api, clock, pace));
+            watches.put(kind, watch(mirror.of(kind), api, clock, timeouts));
         }
     }
 
@@ -107,7 +112,7 @@ public final class Watches implements AutoCloseable {
         strayPods.close();
     }
 
-    private <T> KindWatch<T> watch(KindCache<T> cache, ApiServer api, InstantSource clock, CallTimeouts pace) {
+    private <T> KindWatch<T> watch(KindCache<T> cache, ApiServer api, InstantSource clock, CallTimeouts timeouts) {
         return new KindWatch<>(
                 api,
                 cache,
@@ -115,7 +120,7 @@ public final class Watches implements AutoCloseable {
                 object -> keeps(cache.kind(), object),
                 journal,
                 clock,
-                pace);
+                timeouts);
     }
 
     private boolean keeps(ResourceKind kind, Cached<?> unwatched) {
@@ -153,7 +158,7 @@ public final class Watches implements AutoCloseable {
             }
             // The list of pods may be older than that of the ValkeyNodes, so a pod that it lacks is not yet known to be
             // gone.
-            recount.findUnlistedPods(mirror.nodes.all(), ATTEMPTS_AT_START);
+            relisting.findUnlistedPods(mirror.nodes.all(), ATTEMPTS_AT_START);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;
@@ -168,7 +173,7 @@ public final class Watches implements AutoCloseable {
         mirror.backups.all().stream()
                 .filter(Watches::isUnfinished)
                 .forEach(backup -> wakeClusterOf(backup, OBJECT_UPDATED));
-        recount.run();
+        relisting.run();
     }
 
     /** Clusters that don't look well are woken first. */
@@ -234,7 +239,7 @@ public final class Watches implements AutoCloseable {
         switch (kind) {
             case CLUSTER -> wake(Mirror.key(name), OBJECT_UPDATED);
             case CONFIG, IMAGE, ROLE -> mirror.usersOf(kind, name.name()).forEach(key -> wake(key, related));
-            case MACHINE -> mirror.tenantsOf(name.name()).forEach(key -> wake(key, related));
+            case MACHINE -> mirror.clustersOn(name.name()).forEach(key -> wake(key, related));
             case OTHER_BUDGET ->
                 mirror.clusters.in(name.namespace()).forEach(cluster -> wake(Mirror.key(cluster.name()), related));
             case BACKUP -> change.after().or(change::before).ifPresent(backup -> wakeClusterOf(backup, related));

@@ -159,7 +159,7 @@ public final class BackupWriter implements BackupPort {
                 return login;
             }
         }
-        return ServerlessPods.create(
+        return MoverPodCreation.create(
                 writer,
                 owner,
                 Names.mover(owner.key(), user),

@@ -12,9 +12,9 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.WriteRecordStatu
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -93,13 +93,13 @@ public final class KubernetesActions {
     /** An apply removes only the keys that an earlier apply has set. So a text that is no longer wanted is overwritten. */
     private AclFile emptyingTheRest(AclFile wanted, ClusterDeclaration owner) {
         SortedMap<String, String> further = new TreeMap<>(wanted.further());
-        Observer.accessFile(mirror, owner)
+        ClusterObserver.accessFile(mirror, owner)
                 .ifPresent(stored -> stored.further().keySet().forEach(key -> further.putIfAbsent(key, "")));
         return new AclFile(wanted.users(), wanted.replication(), further);
     }
 
     private Optional<Credentials> credentials(ClusterDeclaration owner) {
-        return Observer.credentialsInUse(mirror, known, owner);
+        return ClusterObserver.credentialsInUse(mirror, known, owner);
     }
 
     /**
@@ -119,7 +119,7 @@ public final class KubernetesActions {
         Optional<Credentials> copy = Optional.of(mirror.secrets.read(answer.body()))
                 .filter(secret -> secret.ownedBy(owner.uid()))
                 .flatMap(secret -> secret.value().credentials());
-        return createCredentials(owner, copy.orElseGet(() -> SecretWriter.randomCredentials(owner)));
+        return createCredentials(owner, copy.orElseGet(() -> InternalSecretWriter.randomCredentials(owner)));
     }
 
     /** Creates the Secret, or adds only the keys it lacks. Passwords in it stay, because running servers use them. */

@@ -12,8 +12,8 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ConcurrentCalls;
@@ -52,12 +52,12 @@ public final class KubernetesLoadPort implements LoadPort {
 
     private final ApiServer api;
     private final Mirror mirror;
-    private final Observer observer;
+    private final ClusterObserver observer;
     private final EventWriter events;
     /** When a drop has failed in each namespace, in nanoseconds. A policy of one namespace must not hold up the others. */
     private final Map<String, Long> failedDrops = new ConcurrentHashMap<>();
 
-    public KubernetesLoadPort(ApiServer api, Mirror mirror, Observer observer, EventWriter events) {
+    public KubernetesLoadPort(ApiServer api, Mirror mirror, ClusterObserver observer, EventWriter events) {
         this.api = api;
         this.mirror = mirror;
         this.observer = observer;

@@ -13,7 +13,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.NewObjectMetadata;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
-import com.gomomento.valkey.operator.kubernetes.objects.PodSizing;
+import com.gomomento.valkey.operator.kubernetes.objects.ServerLimitsReader;
 import com.gomomento.valkey.operator.kubernetes.objects.VolumeClaimManifests;
 import java.util.HashMap;
 import java.util.List;
@@ -154,7 +154,7 @@ public final class OwnedWriter {
         }
         mirror.of(ResourceKind.POD).written(answer.body(), System.nanoTime());
         // Admission may have put the old size back, so that nothing has changed. The planner counts such tries.
-        return version.equals(answer.body().resourceVersion()) && PodSizing.asksFor(answer.body(), container)
+        return version.equals(answer.body().resourceVersion()) && ServerLimitsReader.asksFor(answer.body(), container)
                 ? new ActionResult.AlreadyDone()
                 : new ActionResult.Applied();
     }

@@ -170,7 +170,7 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
     }
 
     private ActionResult read(ClusterDeclaration owner, VolumeAction.Read read, String known) {
-        return ServerlessPods.create(
+        return MoverPodCreation.create(
                 writer,
                 owner,
                 Names.volumeReader(owner.key(), read.volume().name()),

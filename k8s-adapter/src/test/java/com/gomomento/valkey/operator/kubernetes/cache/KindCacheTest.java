@@ -21,7 +21,7 @@ class KindCacheTest {
     private final KindCache<String> cache = new KindCache<>(
             ResourceKind.CONFIG_MAP,
             object -> object.at("data").text("value").orElse(""),
-            Admission.unlimited(ResourceKind.CONFIG_MAP));
+            MirrorAdmission.unlimited(ResourceKind.CONFIG_MAP));
 
     @Test
     void aWriteIsVisibleBeforeItsWatchEvent() {

@@ -47,7 +47,7 @@ class KindWatchTest {
                 read.release();
                 return this.reading.apply(object);
             },
-            Admission.unlimited(ResourceKind.CONFIG_MAP));
+            MirrorAdmission.unlimited(ResourceKind.CONFIG_MAP));
     private final List<Journal.Entry> told = new CopyOnWriteArrayList<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger lists = new AtomicInteger();

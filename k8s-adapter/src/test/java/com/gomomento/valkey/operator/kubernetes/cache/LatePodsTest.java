@@ -32,7 +32,7 @@ class LatePodsTest {
     private final AtomicInteger looks = new AtomicInteger();
     private final FakeApiServer server;
     private final ApiServer api;
-    private final Observer observer;
+    private final ClusterObserver observer;
     private volatile FakeApiServer.Script pod = exchange -> json(exchange, 200, pod("u1"));
 
     LatePodsTest() throws IOException {
@@ -46,7 +46,7 @@ class LatePodsTest {
             }
         });
         api = new ApiServer(server.config(), new CallTimeouts(LIMIT, LIMIT, LIMIT, LIMIT));
-        observer = new Observer(mirror, api, new KnownCredentials());
+        observer = new ClusterObserver(mirror, api, new KnownCredentials());
         mirror.clusters.written(
                 new KubeObject(Map.of(
                         "metadata",

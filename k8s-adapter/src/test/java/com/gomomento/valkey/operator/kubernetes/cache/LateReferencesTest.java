@@ -30,14 +30,14 @@ class LateReferencesTest {
     private final Mirror mirror = new Mirror();
     private final FakeApiServer server;
     private final ApiServer api;
-    private final Observer observer;
+    private final ClusterObserver observer;
     private volatile FakeApiServer.Script script = exchange -> json(exchange, 404, """
             {"kind": "Status", "message": "is not here", "details": {"name": "production"}}""");
 
     LateReferencesTest() throws IOException {
         server = new FakeApiServer(exchange -> script.answer(exchange));
         api = new ApiServer(server.config(), QUICK);
-        observer = new Observer(mirror, api, new KnownCredentials());
+        observer = new ClusterObserver(mirror, api, new KnownCredentials());
     }
 
     @BeforeEach

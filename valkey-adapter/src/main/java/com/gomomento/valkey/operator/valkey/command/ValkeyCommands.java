@@ -55,7 +55,7 @@ public final class ValkeyCommands {
 
     private final Connections connections;
     private final ClusterMeet introduction;
-    private final SlotMover slots;
+    private final SlotMoveStarter slots;
     private final FunctionCopy functions;
     private final Limits limits;
 
@@ -64,7 +64,7 @@ public final class ValkeyCommands {
         this.limits = limits;
         this.introduction = new ClusterMeet(this, fanOut, limits);
         this.functions = new FunctionCopy(this);
-        this.slots = new SlotMover(
+        this.slots = new SlotMoveStarter(
                 this,
                 new Lanes(this, connections, fanOut, limits),
                 functions,

@@ -4,8 +4,8 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.valkey.wire.Identity;
 import com.gomomento.valkey.operator.valkey.wire.RespSocket;
+import com.gomomento.valkey.operator.valkey.wire.ServerIdentity;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public final class HeldConnections implements AutoCloseable {
     /** Servers with the directive {@code timeout}, and some firewalls, close an idle connection. */
     private static final Duration PING = Duration.ofSeconds(20);
 
-    private final Map<ClusterKey, Map<Address, Line>> clusters = new HashMap<>();
+    private final Map<ClusterKey, Map<Address, Connection>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
     private final LongFunction<Duration> untilLogin;
     private boolean closed;
@@ -69,8 +69,8 @@ public final class HeldConnections implements AutoCloseable {
     void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
         long end = System.nanoTime() + OPENING.toNanos();
         try {
-            for (Line line : change(cluster, servers, hungUp)) {
-                var _ = line.tried.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            for (Connection connection : change(cluster, servers, hungUp)) {
+                var _ = connection.tried.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -78,17 +78,17 @@ public final class HeldConnections implements AutoCloseable {
     }
 
     /** Returns the cluster's connections after the change. */
-    private synchronized List<Line> change(
+    private synchronized List<Connection> change(
             ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
         if (closed) {
             return List.of();
         }
 
-        Map<Address, Line> lines = clusters.computeIfAbsent(cluster, _ -> new HashMap<>());
+        Map<Address, Connection> connections = clusters.computeIfAbsent(cluster, _ -> new HashMap<>());
         Map<Address, Target> wanted = servers.stream()
                 .collect(Collectors.toMap(
                         server -> new Address(server.name(), server.ip(), server.port()), Function.identity()));
-        lines.entrySet().removeIf(entry -> {
+        connections.entrySet().removeIf(entry -> {
             boolean surplus = !wanted.containsKey(entry.getKey())
                     || !entry.getValue().thread.isAlive();
             if (surplus) {
@@ -98,21 +98,23 @@ public final class HeldConnections implements AutoCloseable {
         });
         wanted.forEach((address, target) -> {
             Runnable report = () -> onHangUp.accept(cluster, () -> report(hungUp.apply(target.name())));
-            lines.computeIfAbsent(address, _ -> new Line(target, report)).update(target, report);
+            connections
+                    .computeIfAbsent(address, _ -> new Connection(target, report))
+                    .update(target, report);
         });
-        if (lines.isEmpty()) {
+        if (connections.isEmpty()) {
             clusters.remove(cluster);
         }
-        return List.copyOf(lines.values());
+        return List.copyOf(connections.values());
     }
 
     @Override
     public synchronized void close() {
         closed = true;
-        for (Map<Address, Line> lines : clusters.values()) {
-            for (Line line : lines.values()) {
-                line.release();
-                line.thread.interrupt();
+        for (Map<Address, Connection> connections : clusters.values()) {
+            for (Connection connection : connections.values()) {
+                connection.release();
+                connection.thread.interrupt();
             }
         }
         clusters.clear();
@@ -128,7 +130,7 @@ public final class HeldConnections implements AutoCloseable {
         }
     }
 
-    private final class Line {
+    private final class Connection {
         private volatile Target target;
         private final CountDownLatch tried = new CountDownLatch(1);
         private final Thread thread;
@@ -137,7 +139,7 @@ public final class HeldConnections implements AutoCloseable {
         private volatile Runnable report;
         private volatile boolean released;
 
-        Line(Target target, Runnable report) {
+        Connection(Target target, Runnable report) {
             this.target = target;
             this.report = report;
             this.socket = new RespSocket(target);
@@ -197,7 +199,7 @@ public final class HeldConnections implements AutoCloseable {
                 }
                 mine.waitAtMost(PING);
                 // Logs in, so that administrators see whose connection this is. It also works without a login.
-                if (Identity.doubt(server, CONNECT).isEmpty()) {
+                if (ServerIdentity.doubt(server, CONNECT).isEmpty()) {
                     mine.send(mine.introduction());
                 }
                 tried.countDown();
@@ -208,17 +210,17 @@ public final class HeldConnections implements AutoCloseable {
             }
         }
 
-        private static boolean awaitEnd(RespSocket line) throws IOException {
+        private static boolean awaitEnd(RespSocket connection) throws IOException {
             byte[] answer = new byte[USUAL_ANSWER];
             for (int left = LONGEST_ANSWER; left > 0; ) {
                 try {
-                    int count = line.channel().getInputStream().read(answer);
+                    int count = connection.channel().getInputStream().read(answer);
                     if (count < 0) {
                         return true;
                     }
                     left -= count;
                 } catch (SocketTimeoutException e) {
-                    line.send(List.of(List.of("PING")));
+                    connection.send(List.of(List.of("PING")));
                     left = LONGEST_ANSWER;
                 }
             }

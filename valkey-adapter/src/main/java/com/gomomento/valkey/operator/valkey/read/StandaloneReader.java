@@ -78,7 +78,7 @@ public final class StandaloneReader {
         String note = directives.getOrDefault(NOTE, "");
         String period = directives.getOrDefault(PING_PERIOD, "");
         directives.keySet().retainAll(asked);
-        directives.replaceAll((_, value) -> Observer.kept(value));
+        directives.replaceAll((_, value) -> ServerObserver.kept(value));
         return new StandaloneReport.Answer(
                 new NodeId(id(info, "run_id")),
                 info.text("valkey_version"),

@@ -4,7 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable.Reason;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Good;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Resource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -144,7 +144,7 @@ public final class Connections implements AutoCloseable {
 
     private AdminConnection connect(Target target, boolean withGlide) throws NoAnswer {
         try (NamespaceShares.Loan _ =
-                share(target).take(Good.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
+                share(target).take(Resource.KNOCKS, 1, limits.observe()).orElseThrow(this::crowded)) {
             SocketLink loggedIn = target.tls().isPresent()
                     ? SocketLink.withTls(target, share(target), limits.observe())
                     : plain(target);
@@ -155,8 +155,8 @@ public final class Connections implements AutoCloseable {
     private SocketLink plain(Target target) throws NoAnswer {
         RespSocket socket = new RespSocket(target);
         try {
-            Optional<Unreachable> refusal =
-                    Identity.doubt(target, limits.knock()).or(() -> SocketProbe.knock(target, socket, limits.knock()));
+            Optional<Unreachable> refusal = ServerIdentity.doubt(target, limits.knock())
+                    .or(() -> SocketProbe.knock(target, socket, limits.knock()));
             if (refusal.isPresent()) {
                 socket.close();
                 throw new NoAnswer(refusal.get());

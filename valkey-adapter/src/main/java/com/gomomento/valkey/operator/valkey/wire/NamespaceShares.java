@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
 public final class NamespaceShares {
 
     /** A shared resource, with its limit for one namespace and its limit for all namespaces. */
-    public enum Good {
+    public enum Resource {
         /** Attempts to connect. Each holds a file descriptor, and at a dead Kubernetes node it does so for the whole time limit. */
         KNOCKS(512, 1024),
         /** Lines of {@code CLUSTER NODES} in transit. Each of 500 members sends 500 lines, which would not fit into the heap together. */
@@ -32,7 +32,7 @@ public final class NamespaceShares {
         private final int ofOne;
         private final int ofAll;
 
-        Good(int ofOne, int ofAll) {
+        Resource(int ofOne, int ofAll) {
             this.ofOne = ofOne;
             this.ofAll = ofAll;
         }
@@ -44,24 +44,24 @@ public final class NamespaceShares {
         void close();
     }
 
-    private final Map<Good, Semaphore> all = semaphores(good -> good.ofAll);
+    private final Map<Resource, Semaphore> all = semaphores(resource -> resource.ofAll);
     private final Map<String, Share> byNamespace = new HashMap<>();
     private final Map<String, Share> byIp = new ConcurrentHashMap<>();
 
     /** The share of addresses whose namespace is not known yet. */
-    private final Share ofStrangers = new Share();
+    private final Share ofUnknown = new Share();
 
-    private static Map<Good, Semaphore> semaphores(ToIntFunction<Good> amount) {
-        Map<Good, Semaphore> semaphores = new EnumMap<>(Good.class);
-        for (Good good : Good.values()) {
-            semaphores.put(good, new Semaphore(amount.applyAsInt(good)));
+    private static Map<Resource, Semaphore> semaphores(ToIntFunction<Resource> amount) {
+        Map<Resource, Semaphore> semaphores = new EnumMap<>(Resource.class);
+        for (Resource resource : Resource.values()) {
+            semaphores.put(resource, new Semaphore(amount.applyAsInt(resource)));
         }
         return semaphores;
     }
 
     /** Returns the share of the namespace that has this address. */
     Share of(String ip) {
-        return byIp.getOrDefault(ip, ofStrangers);
+        return byIp.getOrDefault(ip, ofUnknown);
     }
 
     /** Notes that a cluster of this namespace has these addresses now, in place of those before. */
@@ -77,13 +77,13 @@ public final class NamespaceShares {
     /** The share of one namespace. */
     public final class Share {
 
-        private final Map<Good, Semaphore> own = semaphores(good -> good.ofOne);
+        private final Map<Resource, Semaphore> own = semaphores(resource -> resource.ofOne);
 
         /** Takes some of a resource; empty if that much did not become free in time, or if the thread was interrupted. */
-        public Optional<Loan> take(Good good, int amount, Duration patience) {
+        public Optional<Loan> take(Resource resource, int amount, Duration patience) {
             long end = System.nanoTime() + patience.toNanos();
-            Semaphore mine = Objects.requireNonNull(own.get(good));
-            Semaphore common = Objects.requireNonNull(all.get(good));
+            Semaphore mine = Objects.requireNonNull(own.get(resource));
+            Semaphore common = Objects.requireNonNull(all.get(resource));
             if (!acquire(mine, amount, end)) {
                 return Optional.empty();
             }

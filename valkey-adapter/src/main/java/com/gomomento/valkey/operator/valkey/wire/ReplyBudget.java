@@ -1,6 +1,6 @@
 package com.gomomento.valkey.operator.valkey.wire;
 
-import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Good;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Resource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,8 +87,8 @@ final class ReplyBudget implements AutoCloseable {
         long weight = Math.max(bytes, values * BYTES_PER_VALUE);
         if (weight > roomBytes) {
             boolean large = weight > MEDIUM_BYTES;
-            Good good = large ? Good.LARGE_REPLIES : Good.MEDIUM_REPLIES;
-            hold(share.take(good, 1, Duration.ofNanos(end - System.nanoTime()))
+            Resource resource = large ? Resource.LARGE_REPLIES : Resource.MEDIUM_REPLIES;
+            hold(share.take(resource, 1, Duration.ofNanos(end - System.nanoTime()))
                     .orElseThrow(() -> new IOException("other large replies of this namespace were being read")));
             roomBytes = large ? Long.MAX_VALUE : MEDIUM_BYTES;
         }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * modules and functions. It first checks which node answers at the target's address, because another pod may have that address by
  * now.
  */
-final class SlotMover {
+final class SlotMoveStarter {
 
     private final ValkeyCommands executor;
     private final Lanes lanes;
@@ -33,7 +33,7 @@ final class SlotMover {
     private final MoveEnds ends;
     private final Supplier<MoveLock> locks;
 
-    SlotMover(ValkeyCommands executor, Lanes lanes, FunctionCopy functions, Supplier<MoveLock> locks) {
+    SlotMoveStarter(ValkeyCommands executor, Lanes lanes, FunctionCopy functions, Supplier<MoveLock> locks) {
         this.locks = locks;
         this.executor = executor;
         this.lanes = lanes;

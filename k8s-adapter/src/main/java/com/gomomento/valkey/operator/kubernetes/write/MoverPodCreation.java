@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Creates a pod without a server, which is a mover or the reader of a volume, in a form that its namespace accepts. */
-final class ServerlessPods {
+final class MoverPodCreation {
 
-    private ServerlessPods() {}
+    private MoverPodCreation() {}
 
     interface Template {
         Map<String, Object> pod(ClusterDeclaration owner, Map<String, Object> resources, boolean fixedIds);

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * <p>An object belongs to the cluster only if the cluster's UID controls it, whatever its name or labels are (invariant
  * S14). If one member can't be read or was left out, the whole cluster counts as obscured, because a missing member would look lost.
  */
-public final class Observer {
+public final class ClusterObserver {
 
     /** The status names at most this many PodDisruptionBudgets that the operator did not create. */
     private static final int MOST_OTHER_BUDGETS = 10;
@@ -57,7 +57,7 @@ public final class Observer {
     private final LatePods latePods;
     private final KnownCredentials known;
 
-    public Observer(Mirror mirror, ApiServer api, KnownCredentials known) {
+    public ClusterObserver(Mirror mirror, ApiServer api, KnownCredentials known) {
         this.mirror = mirror;
         this.references = new LateReferences(api, mirror);
         this.latePods = new LatePods(api, mirror);

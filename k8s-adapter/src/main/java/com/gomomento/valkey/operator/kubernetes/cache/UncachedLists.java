@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Lists a cluster's claims and ValkeyBackups directly from the API server. A watch may be late, and that must not be taken for a loss of data. */
-public record FreshCopies(ApiServer api, Mirror mirror) {
+public record UncachedLists(ApiServer api, Mirror mirror) {
 
     /** Stores the claims and backups from which a lost shard could be restored. Returns false if the mirror may still lack one of them. */
     public boolean read(ClusterDeclaration cluster) {

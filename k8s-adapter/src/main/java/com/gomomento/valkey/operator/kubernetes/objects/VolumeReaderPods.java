@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Decodes the state and the result of the pod that reads a volume. */
-final class ReaderPods {
+final class VolumeReaderPods {
 
-    private ReaderPods() {}
+    private VolumeReaderPods() {}
 
     /** Returns empty if the pod does not read a volume. */
     static Optional<VolumeReader> read(KubeObject pod) {

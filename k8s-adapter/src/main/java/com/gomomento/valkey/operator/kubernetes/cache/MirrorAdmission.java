@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /** Decides which objects of one kind the mirror keeps, and notes the {@link Gaps} that this leaves. Its {@link KindCache} synchronizes all calls. */
-public final class Admission {
+public final class MirrorAdmission {
 
     /** A cluster of 500 members that are all replaced at once stays below this. */
     public static final int MOST_PER_CLUSTER = 1100;
@@ -61,7 +61,7 @@ public final class Admission {
      * @param isCluster says whether the mirror has a cluster with this namespace and UID
      * @param uidOfCluster returns the UID of the mirror's cluster with this name
      */
-    Admission(
+    MirrorAdmission(
             ResourceKind kind,
             Budgets budgets,
             BiPredicate<String, String> isCluster,
@@ -72,8 +72,8 @@ public final class Admission {
         this.isCluster = isCluster;
     }
 
-    static Admission unlimited(ResourceKind kind) {
-        return new Admission(kind, new Budgets(Long.MAX_VALUE / 2), (_, _) -> false, _ -> Optional.empty());
+    static MirrorAdmission unlimited(ResourceKind kind) {
+        return new MirrorAdmission(kind, new Budgets(Long.MAX_VALUE / 2), (_, _) -> false, _ -> Optional.empty());
     }
 
     Gaps gaps() {
@@ -165,7 +165,7 @@ public final class Admission {
                 .filter(owner -> switch (kind) {
                     case POD, NODE, MOVER, ENDPOINT_SLICE -> true;
                     case SERVICE, DISRUPTION_BUDGET, CONFIG_MAP, SECRET ->
-                        Observer.reads(kind, new ClusterKey(object.name().namespace(), owner.name()))
+                        ClusterObserver.reads(kind, new ClusterKey(object.name().namespace(), owner.name()))
                                 .contains(object.name());
                     case CLUSTER, BACKUP, CLAIM, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE -> false;
                 })

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the CPU and memory limits of a running server, and the progress of an in-place resize. */
-public final class PodSizing {
+public final class ServerLimitsReader {
 
     private static final BigDecimal MOST = BigDecimal.valueOf(1L << 50);
 
-    private PodSizing() {}
+    private ServerLimitsReader() {}
 
     /** Returns the sizes; empty if the kubelet does not tell what is in force, as before Kubernetes 1.33. */
     static Optional<Sizing> read(KubeObject pod) {

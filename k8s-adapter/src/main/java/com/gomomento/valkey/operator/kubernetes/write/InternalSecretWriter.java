@@ -9,8 +9,8 @@ import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.cache.Observer;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Writes the Secrets for the rotation of passwords and for TLS. */
-public record SecretWriter(OwnedWriter writer, Mirror mirror) {
+public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
     private static final int PASSWORD_BYTES = 32;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -59,7 +59,7 @@ public record SecretWriter(OwnedWriter writer, Mirror mirror) {
      * which still work.
      */
     private ActionResult switchTo(ClusterDeclaration owner, Credentials next) {
-        if (Observer.credentials(mirror, owner).equals(Optional.of(next))) {
+        if (ClusterObserver.credentials(mirror, owner).equals(Optional.of(next))) {
             return new ActionResult.AlreadyDone();
         }
         ObjectName name = Names.credentials(owner.key());

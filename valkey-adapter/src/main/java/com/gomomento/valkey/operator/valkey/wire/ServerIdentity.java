@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * <p>A standalone server has no bus. It is asked for its {@code run_id} as a user that may do nothing else, with another password.
  */
-public final class Identity {
+public final class ServerIdentity {
 
     /** The size of a message of the bus without gossip, in version 1 of its protocol. */
     private static final int MESSAGE_BYTES = 2256;
@@ -36,7 +36,7 @@ public final class Identity {
     private static final String RUN_ID = "run_id:";
     private static final int LINES_BEFORE_RUN_ID = 100;
 
-    private Identity() {}
+    private ServerIdentity() {}
 
     /**
      * Returns why the password must not be sent to a target; empty if it may. With TLS the certificate decides instead.

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The limits that a pod really has, wherever Kubernetes notes them. */
-class PodSizingTest {
+class ServerLimitsReaderTest {
 
     private static Map<String, Object> container(Map<String, String> limits) {
         return Map.of("name", PodTemplate.CONTAINER, "resources", Map.of("limits", limits));
@@ -26,16 +26,16 @@ class PodSizingTest {
     void beforeKubernetes133TheSpecHasTheLimits() {
         KubeObject pod = pod(Map.of("cpu", "300m", "memory", "128Mi"), Map.of());
 
-        assertThat(PodSizing.read(pod)).isEmpty();
-        assertThat(PodSizing.details(pod).limits()).contains(new Limits(300, 128 << 20));
-        assertThat(PodSizing.details(pod).asCreated()).isFalse();
+        assertThat(ServerLimitsReader.read(pod)).isEmpty();
+        assertThat(ServerLimitsReader.details(pod).limits()).contains(new Limits(300, 128 << 20));
+        assertThat(ServerLimitsReader.details(pod).asCreated()).isFalse();
     }
 
     @Test
     void aMemoryLimitCountsWithoutOneForCpuAndTheLowerOneWhileItChanges() {
         KubeObject pod = pod(Map.of("memory", "1Gi"), Map.of("memory", "512Mi"));
 
-        assertThat(PodSizing.details(pod).limits()).contains(new Limits(0, 512 << 20));
+        assertThat(ServerLimitsReader.details(pod).limits()).contains(new Limits(0, 512 << 20));
     }
 
     @Test
@@ -49,7 +49,7 @@ class PodSizingTest {
                                 "resources",
                                 Map.of("limits", Map.of("memory", "64Mi")))));
 
-        assertThat(PodSizing.details(pod))
+        assertThat(ServerLimitsReader.details(pod))
                 .isEqualTo(PodDetails.NONE.withLimits(new Limits(0, 64 << 20)).withAsCreated(true));
     }
 
@@ -57,17 +57,17 @@ class PodSizingTest {
     void anAmountThatNoKubernetesNodeHasIsNoLimit() {
         Map<String, String> huge = Map.of("cpu", "1", "memory", "100Ei");
 
-        assertThat(PodSizing.read(pod(huge, huge))).isEmpty();
-        assertThat(PodSizing.details(pod(huge, huge)).limits()).contains(new Limits(1000, 0));
+        assertThat(ServerLimitsReader.read(pod(huge, huge))).isEmpty();
+        assertThat(ServerLimitsReader.details(pod(huge, huge)).limits()).contains(new Limits(1000, 0));
     }
 
     @Test
     void aRequestIsComparedByItsAmounts() {
         KubeObject pod = pod(Map.of("cpu", "1", "memory", "128Mi"), Map.of());
 
-        assertThat(PodSizing.asksFor(pod, container(Map.of("cpu", "1000m", "memory", "134217728"))))
+        assertThat(ServerLimitsReader.asksFor(pod, container(Map.of("cpu", "1000m", "memory", "134217728"))))
                 .isTrue();
-        assertThat(PodSizing.asksFor(pod, container(Map.of("cpu", "1", "memory", "256Mi"))))
+        assertThat(ServerLimitsReader.asksFor(pod, container(Map.of("cpu", "1", "memory", "256Mi"))))
                 .isFalse();
     }
 }

@@ -10,7 +10,7 @@ import com.gomomento.valkey.operator.valkey.wire.Connections;
 import com.gomomento.valkey.operator.valkey.wire.FanOut;
 import com.gomomento.valkey.operator.valkey.wire.Limits;
 import com.gomomento.valkey.operator.valkey.wire.NamespaceShares;
-import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Good;
+import com.gomomento.valkey.operator.valkey.wire.NamespaceShares.Resource;
 import com.gomomento.valkey.operator.valkey.wire.NoAnswer;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * Observes servers, and keeps no more of their replies than a cluster of this size needs. A server whose replies are larger is reported as
  * {@code COMPLAINS}, with the cause. That does not affect the other servers.
  */
-public final class Observer {
+public final class ServerObserver {
 
     /** Stands for the value of a directive that is too long to keep. It differs from the spec's value, so the core sets that again. */
     private static final String TOO_LONG = "(too long to read)";
@@ -52,7 +52,7 @@ public final class Observer {
     /** The pause after an oversized reply. It grows, because the server has to build that reply each time that it is asked. */
     private record Pause(Unreachable report, Duration length, long endNanos) {}
 
-    public Observer(Connections connections, FanOut fanOut, Limits limits) {
+    public ServerObserver(Connections connections, FanOut fanOut, Limits limits) {
         this.connections = connections;
         this.fanOut = fanOut;
         this.limits = limits;
@@ -97,13 +97,13 @@ public final class Observer {
 
     private NamespaceShares.Loan lines(Target target, int members) throws NoAnswer {
         NamespaceShares.Share share = connections.share(target);
-        Optional<NamespaceShares.Loan> free = share.take(Good.LINES, members, Duration.ZERO);
+        Optional<NamespaceShares.Loan> free = share.take(Resource.LINES, members, Duration.ZERO);
         if (free.isPresent()) {
             return free.get();
         }
         // First find out whether the server answers. A silent server must not hold a share that others wait for.
         connections.ask(target, List.of(ReportReader.QUESTIONS.getFirst()));
-        return share.take(Good.LINES, members, limits.longestObservation())
+        return share.take(Resource.LINES, members, limits.longestObservation())
                 .orElseThrow(() -> NoAnswer.outOfTime(Unreachable.Reason.OTHER, "no result in time"));
     }
 

@@ -70,17 +70,12 @@ public final class BackupNotes {
             String text = object.metadata().at("annotations").text(ANNOTATION).orElse("{}");
             KubeObject note = new KubeObject(Json.read(text.getBytes(StandardCharsets.UTF_8)));
             Map<String, Object> metadata = Map.of(
-                    "name",
-                    note.text("name").orElse(""),
-                    "uid",
-                    note.text("uid").orElse(""));
+                    "name", note.text("name").orElse(""),
+                    "uid", note.text("uid").orElse(""));
             KubeObject copy = new KubeObject(Map.of(
-                    "metadata",
-                    metadata,
-                    "spec",
-                    object.at("spec").fields(),
-                    "status",
-                    note.at("status").fields()));
+                    "metadata", metadata,
+                    "spec", object.at("spec").fields(),
+                    "status", note.at("status").fields()));
             return MirrorEntries.backup(copy) instanceof Decoded.Usable<Backup>(Backup backup)
                             && backup.isGood()
                             && backup.name().equals(object.objectName().name())

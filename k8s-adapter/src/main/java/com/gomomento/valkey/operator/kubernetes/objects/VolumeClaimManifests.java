@@ -38,10 +38,8 @@ public final class VolumeClaimManifests {
     public static Map<String, Object> claim(
             ClusterDeclaration owner, CreateMember member, ObjectName name, MemberVolume.Empty volume) {
         Map<String, Object> spec = new TreeMap<>(Map.of(
-                "accessModes",
-                List.of("ReadWriteOnce"),
-                "resources",
-                request(volume.storage().size())));
+                "accessModes", List.of("ReadWriteOnce"),
+                "resources", request(volume.storage().size())));
         volume.storage().className().ifPresent(className -> spec.put("storageClassName", className));
         Map<String, Object> claim = OwnedObjects.object(ResourceKind.CLAIM, owner, name, Map.of("spec", spec));
         OwnedObjects.metadata(claim)

@@ -26,24 +26,16 @@ final class BackupFields {
     private static final Pattern AGE_PART = Pattern.compile("\\G\\s*(\\d{1,6})\\s*([wdhms])");
 
     private static final Map<String, Duration> UNITS = Map.of(
-            "w",
-            Duration.ofDays(7),
-            "d",
-            Duration.ofDays(1),
-            "h",
-            Duration.ofHours(1),
-            "m",
-            Duration.ofMinutes(1),
-            "s",
-            Duration.ofSeconds(1));
+            "w", Duration.ofDays(7),
+            "d", Duration.ofDays(1),
+            "h", Duration.ofHours(1),
+            "m", Duration.ofMinutes(1),
+            "s", Duration.ofSeconds(1));
 
     private static final SortedMap<String, BackupSpec.OnShardLoss> ON_SHARD_LOSS = new TreeMap<>(Map.of(
-            "Empty",
-            BackupSpec.OnShardLoss.EMPTY,
-            "Restore",
-            BackupSpec.OnShardLoss.RESTORE,
-            "Wait",
-            BackupSpec.OnShardLoss.WAIT));
+            "Empty", BackupSpec.OnShardLoss.EMPTY,
+            "Restore", BackupSpec.OnShardLoss.RESTORE,
+            "Wait", BackupSpec.OnShardLoss.WAIT));
 
     private BackupFields() {}
 

@@ -162,10 +162,8 @@ final class Relisting implements Runnable {
                 .map(status -> () -> api.merge(
                         ResourceKind.CLUSTER.path(name) + "/status" + OwnedWriter.MANAGER,
                         Map.of(
-                                "metadata",
-                                Map.of("resourceVersion", version),
-                                "status",
-                                ResourceEncoder.clusterStatus(status, seen.resource(), clock.instant()))));
+                                "metadata", Map.of("resourceVersion", version),
+                                "status", ResourceEncoder.clusterStatus(status, seen.resource(), clock.instant()))));
     }
 
     /**

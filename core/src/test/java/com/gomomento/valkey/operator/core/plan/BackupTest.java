@@ -35,13 +35,31 @@ class BackupTest {
         world.scene.shards = 3;
         world.scene.add(2, 0).met = true;
         world.scene.add(2, 1).met = true;
-        assertThat(world.step().status().message()).contains("once the backup is over");
+        assertThat(world.step().status().message()).contains("once ValkeyBackup one is over");
 
         world.report(MoverReport.Stage.COMPLETED, "");
         Plan plan = world.steps(2);
         assertThat(plan.status().details().backup().orElseThrow().lastBackup()).contains("one");
         assertThat(plan.status().message()).doesNotContain("backup");
         assertThat(world.movers).isEmpty();
+    }
+
+    /** Users must see which backup holds their update up. */
+    @Test
+    void holdsARollingUpdateWhileItRunsAndIsNamed() {
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+        world.steps(3);
+        world.report(MoverReport.Stage.COPYING, "");
+        world.scene.nodes.forEach(node -> node.template = Optional.of("00000000000000aa"));
+
+        Plan plan = world.steps(2);
+
+        assertThat(VolumeScene.only(KubernetesAction.CreateMember.class, plan)).isEmpty();
+        assertThat(plan.status().message()).contains("the next pod is replaced once ValkeyBackup one is over");
+
+        world.report(MoverReport.Stage.COMPLETED, "");
+        assertThat(VolumeScene.only(KubernetesAction.CreateMember.class, world.steps(3)))
+                .hasSize(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import java.util.Optional;
 
@@ -12,7 +13,13 @@ public final class MoverWaits {
         return Filling.of(situation)
                 .filter(Fill::needsMover)
                 .map(fill -> "the " + fill.user().purpose() + " is over")
-                .or(() -> BackupSources.running(situation).map(_ -> "the backup is over"));
+                .or(() -> BackupSources.running(situation).map(_ -> runningBackup(situation) + " is over"));
+    }
+
+    /** The mover of a ValkeyBackup that was deleted may still run. */
+    private static String runningBackup(Situation situation) {
+        Optional<Backup> backup = situation.cluster().kubernetes().backups().current();
+        return backup.map(known -> "ValkeyBackup " + known.name()).orElse("the backup");
     }
 
     /** Like {@link #obstacleToChange}, for moves of slots. These would also carry live slots into a closed shard, or lost ones out of it. */

@@ -11,9 +11,8 @@ public record Memories(Map<Memory<?, ?>, Map<?, ?>> entries) {
     public static final Memories NONE = new Memories(Map.of());
 
     /** Returns the entries of one memory, in the order in which they were added. */
-    @SuppressWarnings("unchecked") // Only the method "with" adds entries, and it checks their types.
     public <K, V> Map<K, V> of(Memory<K, V> memory) {
-        return (Map<K, V>) entries.getOrDefault(memory, Map.of());
+        return memory.typed(entries.getOrDefault(memory, Map.of()));
     }
 
     public <K, V> Optional<V> get(Memory<K, V> memory, K key) {

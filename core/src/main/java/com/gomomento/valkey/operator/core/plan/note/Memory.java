@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.note;
 
+import java.util.Map;
+
 /**
  * One kind of thing that the planner remembers from one step to the next. It is declared beside the code that needs it.
  *
@@ -24,6 +26,11 @@ public final class Memory<K, V> {
     /** Declares a memory for which the plan at the next heartbeat is soon enough. */
     public static <K, V> Memory<K, V> allowingRest(String name) {
         return new Memory<>(name, false);
+    }
+
+    @SuppressWarnings("unchecked") // Only Memories.with adds entries, and it checks their types.
+    Map<K, V> typed(Map<?, ?> entries) {
+        return (Map<K, V>) entries;
     }
 
     boolean preventsRest() {

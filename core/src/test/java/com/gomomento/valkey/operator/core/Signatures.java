@@ -81,9 +81,9 @@ final class Signatures {
                 members.add(modifiers(field) + name(field.getGenericType()) + " " + field.getName() + value(field));
             }
         }
-        if (!type.isRecord() && !type.isEnum()) {
+        if (!type.isEnum()) {
             for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-                if (shown(constructor)) {
+                if (shown(constructor) && !isCanonical(constructor, type)) {
                     members.add(modifiers(constructor) + "new" + parameters(constructor));
                 }
             }
@@ -101,6 +101,15 @@ final class Signatures {
 
     private static boolean shown(Member member) {
         return exposed(member.getModifiers()) && !member.isSynthetic();
+    }
+
+    /** The line of a record has its components. Its earlier constructors get lines of their own. */
+    private static boolean isCanonical(Constructor<?> constructor, Class<?> type) {
+        return type.isRecord()
+                && List.of(constructor.getParameterTypes())
+                        .equals(Arrays.stream(type.getRecordComponents())
+                                .map(RecordComponent::getType)
+                                .toList());
     }
 
     /** Returns true for methods that the compiler generates or that every object has. */

@@ -90,7 +90,8 @@ public final class SpecInForce {
                 && fault.isEmpty()
                 && !hasRefusedUsers(written, spec, earlier, observation)) {
             return new SpecInForce(
-                    stored.map(old -> givingUpNothing(written, old.declaration().details()))
+                    stored.map(old ->
+                                    keepingSafeguards(written, old.declaration().details()))
                             .orElse(written),
                     Optional.of(spec),
                     Source.WRITTEN,
@@ -190,7 +191,7 @@ public final class SpecInForce {
                 : next.filter(whole -> whole.toString().length() <= LONGEST);
     }
 
-    private static ClusterDeclaration givingUpNothing(ClusterDeclaration written, DeclarationDetails before) {
+    private static ClusterDeclaration keepingSafeguards(ClusterDeclaration written, DeclarationDetails before) {
         DeclarationDetails details = written.details();
         Optional<Storage> storage = before.storage()
                 .map(old -> details.storage()

@@ -238,7 +238,7 @@ class StatusTest {
         healed.generation = 2;
         ClusterStatus edited = healed.plan(told).status();
         assertThat(edited.conditions().get(2))
-                .as("where the command in STATUS.md looks for it")
+                .as("its place, on which users' commands may rely")
                 .isEqualTo(condition(told, "DataLost"));
         healed.unusable = Optional.of("ValkeyConfig config does not exist");
         healed.generation = 3;

@@ -69,16 +69,19 @@ public final class RollRule implements Rule.Change {
             draft.waitUntil(replacing.get().replaced().getFirst().name() + " has been replaced");
             return;
         }
-        // A drain has a deadline, so it does not wait for a mover. Nor does the repair of a replica that is too old for
-        // its primary. A full disk holds neither up.
-        Optional<String> obstacle = MoverWaits.obstacleToChange(situation)
-                .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
-                .filter(_ -> drain(outdated, situation).isEmpty())
-                .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica))
+        Optional<String> obstacle = obstacleUnlessUrgent(outdated, situation)
                 .or(() -> obstacle(situation, draft))
                 .or(() -> replaceNext(situation, draft));
         draft.progress(
                 Draft.Rank.OPERATION, progress + (obstacle.isPresent() ? "; the next pod is replaced" : ""), obstacle);
+    }
+
+    /** A drain has a deadline, so it waits for neither a mover nor a full disk. Nor does the repair of a replica that is too old for its primary. */
+    private static Optional<String> obstacleUnlessUrgent(List<Member> outdated, Situation situation) {
+        return MoverWaits.obstacleToChange(situation)
+                .or(() -> FreeDiskSpace.obstacleToChangeMembers(_ -> true, situation))
+                .filter(_ -> drain(outdated, situation).isEmpty())
+                .filter(_ -> situation.shards().values().stream().noneMatch(ViewAgreement::hasTooOldReplica));
     }
 
     private static Optional<String> drain(List<Member> outdated, Situation situation) {
@@ -137,7 +140,8 @@ public final class RollRule implements Rule.Change {
             }
             Optional<String> obstacle = FreeDiskSpace.obstacleToCopy(shard, situation)
                     .or(() -> ViewAgreement.obstacle(shard, next, situation))
-                    .or(() -> BackupSources.awaited(situation).filter(_ -> canWait(shard, situation)));
+                    .or(() ->
+                            BackupSources.awaited(situation).filter(_ -> isNeitherDrainedNorDamaged(shard, situation)));
             if (obstacle.isEmpty()) {
                 if (NewMembers.mustWait(shard, situation, draft)) {
                     return Optional.of("the back-off after the last crash in shard "
@@ -152,7 +156,7 @@ public final class RollRule implements Rule.Change {
     }
 
     /** False if a pod of the shard is drained, or lacks the data. The replacement may be what mends that. */
-    private static boolean canWait(Shard shard, Situation situation) {
+    private static boolean isNeitherDrainedNorDamaged(Shard shard, Situation situation) {
         return drain(shard.standing(), situation).isEmpty()
                 && shard.standing().stream().allMatch(member -> member.ownsSlots() || member.inSync());
     }

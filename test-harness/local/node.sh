@@ -95,6 +95,12 @@ evictionHard: {memory.available: "100Mi", nodefs.available: "1%", imagefs.availa
 EOF
 }
 
+write_kubelet_kubeconfig() {
+    install -m 600 /dev/null "$HOME_FOLDER/kubeconfig"
+    sed "s|server: https://127.0.0.1:|tls-server-name: localhost\\n    server: https://$(kubelet_gate "$NODE"):|" \
+        "$KEEP/$NODE.kubeconfig" >"$HOME_FOLDER/kubeconfig"
+}
+
 # ctr looks only at the socket, not at a process.
 containerd_answers() {
     timeout 5 "$BIN/ctr" version
@@ -124,8 +130,9 @@ done
 mount_disks "$NODE"
 if ! process_of "$NODE-kubelet" >/dev/null; then
     write_kubelet_config
+    write_kubelet_kubeconfig
     wait_for 180 "the API server, for $NODE" api_is_ready
-    daemon "$NODE-kubelet" "$BIN/kubelet" --config="$HOME_FOLDER/kubelet.yaml" --kubeconfig="$KEEP/$NODE.kubeconfig" \
+    daemon "$NODE-kubelet" "$BIN/kubelet" --config="$HOME_FOLDER/kubelet.yaml" --kubeconfig="$HOME_FOLDER/kubeconfig" \
         --housekeeping-interval=1m --cert-dir="$HOME_FOLDER/certificates" --hostname-override="$NODE" --node-ip="$ADDRESS" \
         --node-labels="topology.kubernetes.io/zone=${ZONES[INDEX - 1]},topology.kubernetes.io/region=local"
 fi

@@ -35,6 +35,8 @@ shopt -s inherit_errexit
 . "$ROOT/test-harness/local/lib/stop.sh"
 # shellcheck source=test-harness/local/lib/disks.sh
 . "$ROOT/test-harness/local/lib/disks.sh"
+# shellcheck source=test-harness/local/lib/node-network.sh
+. "$ROOT/test-harness/local/lib/node-network.sh"
 # shellcheck source=test-harness/local/lib/deploy.sh
 . "$ROOT/test-harness/local/lib/deploy.sh"
 # shellcheck source=test-harness/local/lib/monitoring.sh

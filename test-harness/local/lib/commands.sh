@@ -132,7 +132,8 @@ command_logs() {
 }
 
 # command_node NODE ACTION: faults. "freeze" stops its kubelet as SIGSTOP does, so that the node turns NotReady and
-# its pods run on; "kill" cuts its power; "start" brings it back, without the pods that "kill" ended. NODE may be "all".
+# its pods run on; "cut" takes it off the network until "mend"; "kill" cuts its power; "start" brings it back, without the pods
+# that "kill" ended. NODE may be "all".
 command_node() {
     local node=${1:-} action=${2:-} nodes=("${1:-}")
     use_running_kubernetes
@@ -141,9 +142,15 @@ command_node() {
     case $action in
         freeze) for node in "${nodes[@]}"; do signal_kubelet "$node" STOP; done ;;
         thaw) for node in "${nodes[@]}"; do signal_kubelet "$node" CONT; done ;;
-        kill) cut_power "${nodes[@]}" ;;
+        cut) for node in "${nodes[@]}"; do cut_off "$node" alive; done ;;
+        mend) for node in "${nodes[@]}"; do mend "$node"; done ;;
+        kill)
+            # The kernel would close the connections of the killed processes, which a dead machine does not do.
+            [ "$node" = all ] || cut_off "$node" dead
+            cut_power "${nodes[@]}"
+            ;;
         start) start_nodes "${nodes[@]}" ;;
-        *) die "node: '$action' is not known; allowed are freeze, thaw, kill, start" ;;
+        *) die "node: '$action' is not known; allowed are freeze, thaw, cut, mend, kill, start" ;;
     esac
 }
 

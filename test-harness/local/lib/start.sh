@@ -140,6 +140,7 @@ start_node() {
         kill_nodes "$node"
         enter=(unshare --mount)
     fi
+    mend "$node"
     in_network "${enter[@]}" "$LOCAL/node.sh" "$NAME" "$node" 9>&-
 }
 

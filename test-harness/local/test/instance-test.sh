@@ -226,15 +226,42 @@ test_half_finished() {
     check "pods run after that, too" some_pods $A
 }
 
+# kubelet_answers NODE: the API server passes this request on to the kubelet.
+kubelet_answers() {
+    dev $A kubectl get --request-timeout=3s --raw "/api/v1/nodes/$1/proxy/healthz"
+}
+
+# pod_on NODE FIELD: of one of the six pods.
+pod_on() {
+    dev $A kubectl get pods --field-selector="spec.nodeName=$1,status.phase=Running" -o jsonpath="{.items[0]$2}"
+}
+
+# reaches FROM TO: a pod of one node pings a pod of another.
+reaches() {
+    dev $A kubectl exec "$(pod_on "$1" .metadata.name)" -- valkey-cli -t 2 -h "$(pod_on "$2" .status.podIP)" ping | grep -x PONG
+}
+
+test_cut() {
+    check "a node is cut off" dev $A node node2 cut
+    check "cutting it again changes nothing" dev $A node node2 cut
+    check_not "its kubelet is out of reach" kubelet_answers node2
+    check_not "and so are its pods" reaches node1 node2
+    check "other pods reach each other" reaches node1 node3
+    check "the cut is mended" dev $A node node2 mend
+    check "its pods have lived on" reaches node1 node2
+}
+
 test_node_faults() {
     kill_recorded $A node1-kubelet node2-containerd
     check "status tells that something of a node was killed" tells_killed_node
     check "up starts what is missing" dev $A up --bare
     check "the pods live on" some_pods $A
+    test_cut
     check "a node is killed" dev $A node node3 kill
     check "kubectl still works" dev $A kubectl get nodes
     check "and started again" dev $A node node3 start
     check "the node is Ready again" dev $A kubectl wait --for=condition=Ready node/node3 --timeout=60s
+    check "its kubelet answers" kubelet_answers node3
     check "pods run again" dev $A kubectl rollout status deployment/pods --timeout=90s
     check "down" dev $A down
     check "nothing is left" nothing_left $A

@@ -28,7 +28,7 @@ public final class Machines {
     }
 
     /**
-     * Power is cut: kubelet, containerd and all that runs in pods there ends at once, and nobody tells Kubernetes. Volumes of
+     * Power is cut: kubelet, containerd and all that runs in pods there ends at once, and no connection is closed. Volumes of
      * the StorageClass {@link #DISK} lose what was not synced.
      */
     public void kill(String node) {

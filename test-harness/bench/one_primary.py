@@ -3,6 +3,7 @@ import contextlib
 import signal
 import time
 
+from dead_node import away_from_the_operator, dead
 from ground import Connection, kubectl, until
 from load import NAMESPACE, Cluster, send
 
@@ -40,6 +41,13 @@ class Standalone(Cluster):
         await_stream(self.ip)
         with self.replacing(self.pods(primary=True)) as pods:
             send(pods, signal.SIGKILL)
+
+    def lose_node(self) -> None:
+        with dead(away_from_the_operator(self, lambda cluster: cluster.pods(primary=True)[0])):
+            # Kubernetes takes most of the minute that `until` allows.
+            time.sleep(20)
+            until("a new primary behind the Service", lambda: info(self.ip, "replication"))
+        self.healthy()
 
     def delete(self):
         with self.replacing(self.pods(primary=True)) as (pod,):

@@ -13,7 +13,7 @@ from ground import DEV, REPOSITORY
 from load import send
 
 INSIDE = DEV + ["run"]
-LIMIT_SECONDS = 70
+LIMIT_SECONDS = 100
 
 
 def writers(folder, host, port, key):
@@ -39,8 +39,9 @@ class Client(threading.Thread):
         for line in self.process.stdout:
             self.last_words = line
             kind, _, words = line.strip().partition(" ")
-            if kind in ("ok", "error"):
-                (self.writes if kind == "ok" else self.errors).append((time.monotonic(), words))
+            # The programs of examples/clients print a greeting after each write.
+            if kind in ("ok", "hello", "error"):
+                (self.errors if kind == "error" else self.writes).append((time.monotonic(), words))
 
     def await_writes(self, after):
         while not self.writes or self.writes[-1][0] < after:

@@ -44,7 +44,8 @@ class PagesTest {
 
     private static final Pattern BENCH = Pattern.compile("\\./dev bench ([a-z-]+)");
 
-    private static final Pattern EXAMPLE = Pattern.compile("(?:#|//) (examples/clients/[Aa]pp[.][a-z]+)");
+    private static final Pattern EXAMPLE =
+            Pattern.compile("(?:#|//) (examples/(?:clients/[Aa]pp|queues/timeouts)[.][a-z]+)");
 
     static List<String> pages() {
         return Pages.all();

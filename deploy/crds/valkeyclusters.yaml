@@ -1114,6 +1114,26 @@ spec:
                             86400. Default: 3600. Example: 600
                           minimum: 1
                           maximum: 86400
+                failover:
+                  type: object
+                  description: How soon a primary that has fallen silent is given up. A change takes effect at once, and replaces no pod.
+                  properties:
+                    onNodeLoss:
+                      type: string
+                      description: >-
+                        With Fast, the operator finds a lost Kubernetes node or a primary that hangs within seconds. Clients that are cut
+                        off together with a primary lose what they write during the cut. With WaitForKubernetes, the other primaries
+                        notice it after cluster-node-timeout, or else Kubernetes does after about a minute. Default: "Fast".
+                      enum: [Fast, WaitForKubernetes]
+                      default: Fast
+                    silenceSeconds:
+                      type: integer
+                      format: int32
+                      description: >-
+                        How long a Kubernetes node must be silent with Fast. If it is not set, it is 2 where the other primaries can elect
+                        a replica, and 4 elsewhere. From 2 to 30. Example: 10
+                      minimum: 2
+                      maximum: 30
                 mover:
                   type: object
                   description: The pod that runs a backup, a restore or an import. A change applies to the next such pod.

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.LoadPort;
@@ -33,6 +34,7 @@ import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.v06.EarlierOperators;
 import com.gomomento.valkey.operator.kubernetes.v06.V06Objects;
 import com.gomomento.valkey.operator.kubernetes.watch.BackupViews;
+import com.gomomento.valkey.operator.kubernetes.watch.Kubelets;
 import com.gomomento.valkey.operator.kubernetes.watch.ObjectViews;
 import com.gomomento.valkey.operator.kubernetes.watch.ReferencedSecrets;
 import com.gomomento.valkey.operator.kubernetes.watch.VolumeViews;
@@ -304,6 +306,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public Optional<RolloutPort> rollouts() {
         return watches.synced() && status.keepsConfig() ? Optional.of(rollouts) : Optional.empty();
+    }
+
+    @Override
+    public Optional<KubeletPort> kubelets() {
+        return Optional.of(new Kubelets(api));
     }
 
     @Override

@@ -106,6 +106,7 @@ public final class Main {
                 starts,
                 Clock.systemUTC());
         Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
+        loop.watchNodes(key -> fleet.wake(key, "primary is silent"));
         config.watchNamespace().ifPresent(kubernetes::restrictTo);
         config.moverImage()
                 .ifPresentOrElse(kubernetes::runMoversFrom, () -> kubernetes.runMoversLike(ownNamespace(), ownPod()));

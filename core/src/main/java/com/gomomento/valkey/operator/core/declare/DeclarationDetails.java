@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.volume.Storage;
@@ -20,7 +21,8 @@ public final class DeclarationDetails {
             Optional.empty(),
             Optional.empty(),
             Conventions.NONE,
-            MoverResources.NONE);
+            MoverResources.NONE,
+            FailoverPolicy.DEFAULT);
 
     private final Reach reach;
     private final Optional<BackupSpec> backup;
@@ -29,6 +31,7 @@ public final class DeclarationDetails {
     private final Optional<CaSource> caSource;
     private final Conventions conventions;
     private final MoverResources moverResources;
+    private final FailoverPolicy failover;
 
     private DeclarationDetails(
             Reach reach,
@@ -37,7 +40,9 @@ public final class DeclarationDetails {
             Optional<Storage> storage,
             Optional<CaSource> caSource,
             Conventions conventions,
-            MoverResources moverResources) {
+            MoverResources moverResources,
+            FailoverPolicy failover) {
+        this.failover = failover;
         this.moverResources = moverResources;
         this.conventions = conventions;
         this.reach = reach;
@@ -54,7 +59,8 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #reach}. */
     public DeclarationDetails withReach(Reach other) {
-        return new DeclarationDetails(other, backup, bootstrap, storage, caSource, conventions, moverResources);
+        return new DeclarationDetails(
+                other, backup, bootstrap, storage, caSource, conventions, moverResources, failover);
     }
 
     /** Returns {@code spec.backup}. */
@@ -64,7 +70,8 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #backup}. */
     public DeclarationDetails withBackup(Optional<BackupSpec> other) {
-        return new DeclarationDetails(reach, other, bootstrap, storage, caSource, conventions, moverResources);
+        return new DeclarationDetails(
+                reach, other, bootstrap, storage, caSource, conventions, moverResources, failover);
     }
 
     /** Returns {@code spec.bootstrap}. */
@@ -74,7 +81,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #bootstrap}. */
     public DeclarationDetails withBootstrap(Optional<Bootstrap> other) {
-        return new DeclarationDetails(reach, backup, other, storage, caSource, conventions, moverResources);
+        return new DeclarationDetails(reach, backup, other, storage, caSource, conventions, moverResources, failover);
     }
 
     /** Returns {@code spec.storage}. */
@@ -84,7 +91,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #storage}. */
     public DeclarationDetails withStorage(Optional<Storage> other) {
-        return new DeclarationDetails(reach, backup, bootstrap, other, caSource, conventions, moverResources);
+        return new DeclarationDetails(reach, backup, bootstrap, other, caSource, conventions, moverResources, failover);
     }
 
     /** Returns {@code spec.tls.caSecretRef} or {@code spec.tls.caConfigMapRef}. */
@@ -94,7 +101,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #caSource}. */
     public DeclarationDetails withCaSource(Optional<CaSource> other) {
-        return new DeclarationDetails(reach, backup, bootstrap, storage, other, conventions, moverResources);
+        return new DeclarationDetails(reach, backup, bootstrap, storage, other, conventions, moverResources, failover);
     }
 
     /** Returns {@code spec.commonLabels}, {@code spec.commonAnnotations} and {@code spec.serviceAccountName}. */
@@ -104,7 +111,7 @@ public final class DeclarationDetails {
 
     /** Returns a copy with another {@link #conventions}. */
     public DeclarationDetails withConventions(Conventions other) {
-        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, other, moverResources);
+        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, other, moverResources, failover);
     }
 
     /** Returns {@code spec.mover.resources}. */
@@ -114,7 +121,17 @@ public final class DeclarationDetails {
 
     /** Returns a copy with other {@link #moverResources}. */
     public DeclarationDetails withMoverResources(MoverResources other) {
-        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, conventions, other);
+        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, conventions, other, failover);
+    }
+
+    /** Returns {@code spec.failover}. */
+    public FailoverPolicy failover() {
+        return failover;
+    }
+
+    /** Returns a copy with another {@link #failover}. */
+    public DeclarationDetails withFailover(FailoverPolicy other) {
+        return new DeclarationDetails(reach, backup, bootstrap, storage, caSource, conventions, moverResources, other);
     }
 
     @Override
@@ -125,19 +142,20 @@ public final class DeclarationDetails {
                 && conventions.equals(that.conventions)
                 && bootstrap.equals(that.bootstrap)
                 && moverResources.equals(that.moverResources)
+                && failover.equals(that.failover)
                 && storage.equals(that.storage)
                 && caSource.equals(that.caSource);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(reach, backup, bootstrap, storage, caSource, conventions, moverResources);
+        return Objects.hash(reach, backup, bootstrap, storage, caSource, conventions, moverResources, failover);
     }
 
     @Override
     public String toString() {
         return "DeclarationDetails[reach=" + reach + ", backup=" + backup + ", bootstrap=" + bootstrap + ", storage="
                 + storage + ", caSource=" + caSource + ", conventions=" + conventions + ", moverResources="
-                + moverResources + "]";
+                + moverResources + ", failover=" + failover + "]";
     }
 }

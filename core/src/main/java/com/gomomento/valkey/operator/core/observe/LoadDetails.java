@@ -4,20 +4,25 @@ import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The state of a server's persistence and modules. Begin with {@link #NONE}, and add what is known. Immutable. */
+/** The state of a server's persistence, modules and replication. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class LoadDetails {
 
     /** Nothing of this is known. */
-    public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false);
+    public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false, 0);
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
     private final Optional<LoadedModules> modules;
 
     private final boolean snapshotFailed;
+    private final long pingOverdueSeconds;
 
     private LoadDetails(
-            Optional<AppendOnlyFile> appendOnlyFile, Optional<LoadedModules> modules, boolean snapshotFailed) {
+            Optional<AppendOnlyFile> appendOnlyFile,
+            Optional<LoadedModules> modules,
+            boolean snapshotFailed,
+            long pingOverdueSeconds) {
+        this.pingOverdueSeconds = pingOverdueSeconds;
         this.appendOnlyFile = appendOnlyFile;
         this.modules = modules;
         this.snapshotFailed = snapshotFailed;
@@ -30,7 +35,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -40,7 +45,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed);
+        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -50,7 +55,20 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds);
+    }
+
+    /**
+     * Returns by how many seconds a replica's last message from its primary is older than {@code repl-ping-replica-period}. It is 0 if the
+     * link is down, or if the server was not asked for that directive.
+     */
+    public long pingOverdueSeconds() {
+        return pingOverdueSeconds;
+    }
+
+    /** Returns a copy with other {@link #pingOverdueSeconds}. */
+    public LoadDetails withPingOverdueSeconds(long other) {
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other);
     }
 
     @Override
@@ -58,17 +76,18 @@ public final class LoadDetails {
         return other instanceof LoadDetails that
                 && appendOnlyFile.equals(that.appendOnlyFile)
                 && modules.equals(that.modules)
+                && pingOverdueSeconds == that.pingOverdueSeconds
                 && snapshotFailed == that.snapshotFailed;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed);
+        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
-                + snapshotFailed + "]";
+                + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds + "]";
     }
 }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.observe;
 
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -8,13 +9,16 @@ import java.util.Optional;
 public final class PodDetails {
 
     /** None of these facts is known. */
-    public static final PodDetails NONE = new PodDetails(Optional.empty(), false, Optional.empty());
+    public static final PodDetails NONE = new PodDetails(Optional.empty(), false, Optional.empty(), Optional.empty());
 
     private final Optional<Limits> limits;
     private final boolean asCreated;
     private final Optional<String> volume;
+    private final Optional<Duration> nodeSilence;
 
-    private PodDetails(Optional<Limits> limits, boolean asCreated, Optional<String> volume) {
+    private PodDetails(
+            Optional<Limits> limits, boolean asCreated, Optional<String> volume, Optional<Duration> nodeSilence) {
+        this.nodeSilence = nodeSilence;
         this.limits = limits;
         this.asCreated = asCreated;
         this.volume = volume;
@@ -30,7 +34,7 @@ public final class PodDetails {
 
     /** Returns a copy with another {@link #limits}. */
     public PodDetails withLimits(Limits other) {
-        return new PodDetails(Optional.of(other), asCreated, volume);
+        return new PodDetails(Optional.of(other), asCreated, volume, nodeSilence);
     }
 
     /** True if it is known that nobody has changed the pod's spec since admission. */
@@ -40,7 +44,7 @@ public final class PodDetails {
 
     /** Returns a copy with another {@link #asCreated}. */
     public PodDetails withAsCreated(boolean other) {
-        return new PodDetails(limits, other, volume);
+        return new PodDetails(limits, other, volume, nodeSilence);
     }
 
     /** Returns the name of the PersistentVolumeClaim that has the server's files. */
@@ -50,7 +54,20 @@ public final class PodDetails {
 
     /** Returns a copy with another {@link #volume}. */
     public PodDetails withVolume(Optional<String> other) {
-        return new PodDetails(limits, asCreated, other);
+        return new PodDetails(limits, asCreated, other, nodeSilence);
+    }
+
+    /**
+     * Returns for how long neither the operator, nor the replicas, nor the API server have reached the pod's Kubernetes node, once that is
+     * long enough for a takeover. The loop adds this fact, and no adapter does.
+     */
+    public Optional<Duration> nodeSilence() {
+        return nodeSilence;
+    }
+
+    /** Returns a copy with another {@link #nodeSilence}. */
+    public PodDetails withNodeSilence(Duration other) {
+        return new PodDetails(limits, asCreated, volume, Optional.of(other));
     }
 
     @Override
@@ -58,16 +75,18 @@ public final class PodDetails {
         return other instanceof PodDetails that
                 && limits.equals(that.limits)
                 && asCreated == that.asCreated
+                && nodeSilence.equals(that.nodeSilence)
                 && volume.equals(that.volume);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(limits, asCreated, volume);
+        return Objects.hash(limits, asCreated, volume, nodeSilence);
     }
 
     @Override
     public String toString() {
-        return "PodDetails[limits=" + limits + ", asCreated=" + asCreated + ", volume=" + volume + "]";
+        return "PodDetails[limits=" + limits + ", asCreated=" + asCreated + ", volume=" + volume + ", nodeSilence="
+                + nodeSilence + "]";
     }
 }

@@ -265,6 +265,31 @@ public record PodView(
         return new PodViewBuilder(name, uid, version, shard, phase, createdAt);
     }
 
+    /** Returns a copy with other {@link #details}. */
+    public PodView withDetails(PodDetails other) {
+        return new PodView(
+                name,
+                uid,
+                version,
+                shard,
+                phase,
+                ready,
+                unreadySince,
+                deadline,
+                machine,
+                ip,
+                createdAt,
+                template,
+                image,
+                trouble,
+                exit,
+                labels,
+                annotations,
+                sizing,
+                tolerations,
+                other);
+    }
+
     /** True if the pod's server has ended for good. {@code restartPolicy: Never} makes these phases final. */
     public boolean finished() {
         return phase == Phase.FAILED || phase == Phase.SUCCEEDED;

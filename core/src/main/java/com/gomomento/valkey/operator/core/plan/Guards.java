@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.volume.Start;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ import java.util.Optional;
  * allow it.
  */
 public final class Guards {
+
+    /** A replica counts whole seconds, and the operator notices a silence up to 2 s after it has begun. */
+    private static final long NOTICING_SECONDS = 3;
 
     private Guards() {}
 
@@ -159,9 +163,7 @@ public final class Guards {
                         ? new Go()
                         : new No(action.node() + " is not in sync with its primary");
             case TAKEOVER ->
-                abandoned(now, action.primary())
-                        ? new Go()
-                        : new No(action.node() + " is still connected to its primary");
+                misses(now, action.primary()) ? new Go() : new No(action.node() + " is still connected to its primary");
         };
     }
 
@@ -169,6 +171,20 @@ public final class Guards {
     public static boolean abandoned(Reachable replica, NodeId primary) {
         return dead(replica, primary)
                 || replica.replication().filter(ReplicaLink::up).isEmpty();
+    }
+
+    /** Like {@link #abandoned}, but a ping that is overdue is enough. That is so after 2 s, and also if the primary only stalls. */
+    public static boolean misses(Reachable replica, NodeId primary) {
+        return abandoned(replica, primary) || replica.load().details().pingOverdueSeconds() > 0;
+    }
+
+    /** True if a replica was in sync until its primary's Kubernetes node fell silent, this long ago. */
+    public static boolean wasInSync(Reachable replica, Duration silence) {
+        return replica.replication()
+                .filter(ReplicaLink::copied)
+                .map(link -> link.downSeconds().orElse(replica.load().details().pingOverdueSeconds()))
+                .filter(seconds -> seconds <= silence.toSeconds() + NOTICING_SECONDS)
+                .isPresent();
     }
 
     /**

@@ -116,8 +116,8 @@ public final class ServerConfig {
      */
     private static final Map<String, String> STANDALONE = Map.of("cluster-enabled", "no", "replicaof", "127.0.0.1 1");
 
-    /** Without a cluster bus, only these pings tell a replica that its primary is alive. */
-    private static final String PING_PERIOD = "repl-ping-replica-period";
+    /** Directive: the seconds between the pings by which a replica knows that its primary is alive. */
+    public static final String PING_PERIOD = "repl-ping-replica-period";
 
     /** The defaults for full syncs, which the user may override. Servers take these at run time, too. */
     public static final SortedMap<String, String> COPY_DEFAULTS =
@@ -133,15 +133,23 @@ public final class ServerConfig {
 
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>(Map.of(
             // The cache is lost with its pod, so it gains nothing from snapshots, and a fork doubles its memory.
-            "save", "\"\"",
+            "save",
+            "\"\"",
             // After 5 s the engine declares a primary dead; see docs/adr/0006-cluster-node-timeout.md.
-            "cluster-node-timeout", "5000",
+            "cluster-node-timeout",
+            "5000",
+            // A replica misses a silent primary after 2 s.
+            PING_PERIOD,
+            "1",
             // Live shards go on serving while another one is down.
-            "cluster-require-full-coverage", "no",
+            "cluster-require-full-coverage",
+            "no",
             // A server that has crashed would test all its memory with its ports open, which delays the failover.
-            "crash-memcheck-enabled", "no",
+            "crash-memcheck-enabled",
+            "no",
             // Otherwise a first sync goes through the disk, which needs room for the whole shard.
-            "repl-diskless-load", "on-empty-db"));
+            "repl-diskless-load",
+            "on-empty-db"));
 
     private static final String FILE = lines(DEFAULTS) + lines(COPY_DEFAULTS) + "include " + DIRECTIVES_DIR
             + "/*.conf\n" + lines(MANAGED) + "include " + ACCESS_DIR + "/replication.conf\n";
@@ -304,6 +312,7 @@ public final class ServerConfig {
         SortedSet<String> names = usersDirectives(pod, known);
         names.addAll(COPY_DEFAULTS.keySet());
         names.add(BUFFER_LIMIT);
+        names.add(PING_PERIOD);
         names.add(ON_FAILED_COMMAND);
         pod.details().volume().ifPresent(_ -> names.addAll(VolumeDirectives.AT_RUN_TIME));
         if (pod.annotations().containsKey(Start.ANNOTATION)) {
@@ -327,6 +336,7 @@ public final class ServerConfig {
     public static boolean isOfCopies(String directive) {
         return COPY_DEFAULTS.containsKey(directive)
                 || directive.equals(BUFFER_LIMIT)
+                || directive.equals(PING_PERIOD)
                 || directive.equals(ON_FAILED_COMMAND)
                 || VolumeDirectives.AT_RUN_TIME.contains(directive);
     }

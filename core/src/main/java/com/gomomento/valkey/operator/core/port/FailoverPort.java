@@ -28,6 +28,11 @@ public interface FailoverPort {
      */
     void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp);
 
+    /** Returns the means to notice a silent primary. Without them, a lost Kubernetes node is left to Valkey's election and to Kubernetes. */
+    default Optional<SilencePort> silences() {
+        return Optional.empty();
+    }
+
     /** Deals with the end of one held connection, step by step. */
     @FunctionalInterface
     interface HangUp {

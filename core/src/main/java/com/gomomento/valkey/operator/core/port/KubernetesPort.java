@@ -110,6 +110,11 @@ public interface KubernetesPort {
         return Optional.empty();
     }
 
+    /** Returns the means to reach kubelets. Without them, a lost Kubernetes node is left to Valkey's election and to Kubernetes. */
+    default Optional<KubeletPort> kubelets() {
+        return Optional.empty();
+    }
+
     /** Returns the means to adopt clusters of v0.6. */
     default Optional<AdoptionPort> adoption() {
         return Optional.empty();

@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop.Outcome;
 import com.gomomento.valkey.operator.core.reconcile.access.AccessStep;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
+import com.gomomento.valkey.operator.core.reconcile.rescue.NodeWatch;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
@@ -54,6 +55,7 @@ final class ClusterStep {
     private final Optional<StandaloneShard> standalone;
     private final Context context;
     private final UrgentFailovers urgent;
+    private final NodeWatch nodes;
     private Ledger ledger;
     private Duration spentOnAccess = Duration.ZERO;
     private Instant plannedAt;
@@ -81,7 +83,8 @@ final class ClusterStep {
             Instant now,
             InstantSource clock) {
         this.kubernetes = setup.kubernetes();
-        this.valkey = setup.valkey();
+        this.nodes = new NodeWatch(setup.inquiries(), cluster, clock);
+        this.valkey = nodes.sparing(setup.valkey());
         this.journal = setup.journal();
         this.planning = setup.planning();
         this.cluster = cluster;
@@ -99,11 +102,18 @@ final class ClusterStep {
                 : Optional.empty();
         this.context = new Context(
                 cluster.declaration().key(),
-                ServerTargets.of(cluster.view(), cluster.declaration().reach().mode(), tls, spec, ledger, now),
+                ServerTargets.of(
+                        cluster.view(),
+                        cluster.declaration().reach().mode(),
+                        tls,
+                        spec,
+                        // An old primary that is back must be asked, however long it was silent.
+                        nodes.hasJustReturned() ? Ledger.EMPTY : ledger,
+                        now),
                 standalone.isPresent() ? standalone.get() : valkey,
                 journal,
                 clock);
-        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger);
+        this.urgent = new UrgentFailovers(context, cluster.declaration(), ledger, nodes);
     }
 
     KubernetesPort.Present cluster() {
@@ -160,7 +170,7 @@ final class ClusterStep {
         AccessStep.Result access = AccessStep.run(context, kubernetes, cluster, resolution, seen.reports(), ledger);
         spentOnAccess = Duration.between(begun, context.now());
         ledger = access.ledger();
-        return new Observation(seen.kubernetes(), seen.reports(), access.report());
+        return nodes.addFindings(new Observation(seen.kubernetes(), seen.reports(), access.report()));
     }
 
     Plan plan(Observation observation) {

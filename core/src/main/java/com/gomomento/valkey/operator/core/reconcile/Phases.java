@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop.Outcome;
 import com.gomomento.valkey.operator.core.reconcile.adoption.Adoption;
 import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
+import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
@@ -35,7 +36,8 @@ record Phases(
         ValkeyPort valkey,
         Journal journal,
         ZoneSpread defaultZoneSpread,
-        Planning planning) {
+        Planning planning,
+        Optional<Inquiries> inquiries) {
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
 
@@ -117,6 +119,7 @@ record Phases(
     /** Ends the step of a cluster that is gone, or can't be read. */
     private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
         OpenConnections.closeAll(valkey, key);
+        inquiries.ifPresent(running -> running.leave(key));
         return switch (read) {
             case KubernetesPort.Gone _ -> {
                 kubernetes.backups().ifPresent(port -> BackupStep.withoutCluster(port, key, journal));

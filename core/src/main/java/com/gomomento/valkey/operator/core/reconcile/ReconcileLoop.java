@@ -7,14 +7,17 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Takes the steps of clusters: it observes one, plans, acts, and publishes the status. A step never waits for the effect of
@@ -25,7 +28,7 @@ import java.util.Optional;
  */
 public final class ReconcileLoop {
 
-    private final Phases phases;
+    private volatile Phases phases;
 
     /**
      * Creates the loop with the planner of this operator.
@@ -48,7 +51,29 @@ public final class ReconcileLoop {
             Journal journal,
             ZoneSpread defaultZoneSpread,
             Planning planning) {
-        this.phases = new Phases(kubernetes, valkey, journal, defaultZoneSpread, planning);
+        this.phases = new Phases(kubernetes, valkey, journal, defaultZoneSpread, planning, Optional.empty());
+    }
+
+    /**
+     * Lets the loop find lost Kubernetes nodes by itself, if the ports have {@link KubernetesPort#kubelets} and {@link
+     * FailoverPort#silences}. Otherwise a lost Kubernetes node is left to Valkey's election and to Kubernetes. Call it before the first step.
+     *
+     * @param wake must {@link Rest#end} the cluster's rest and have its next step taken soon. It is called on any thread, and must not wait.
+     */
+    public void watchNodes(Consumer<ClusterKey> wake) {
+        Phases setup = phases;
+        Optional<Inquiries> inquiries = setup.valkey()
+                .failovers()
+                .flatMap(FailoverPort::silences)
+                .flatMap(silences ->
+                        setup.kubernetes().kubelets().map(kubelets -> new Inquiries(kubelets, silences, wake)));
+        phases = new Phases(
+                setup.kubernetes(),
+                setup.valkey(),
+                setup.journal(),
+                setup.defaultZoneSpread(),
+                setup.planning(),
+                inquiries);
     }
 
     /**

@@ -6,6 +6,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -114,6 +115,24 @@ class LostMachineTest {
         return scene.plan();
     }
 
+    private static void assertItIsGivenUpInTime(SceneNode primary, Scene scene) {
+        assertItIsGivenUpAfter(4, primary, scene);
+        scene.node(0, 1).ready = false;
+        assertItIsGivenUpAfter(30, primary, scene);
+        scene.node(0, 1).ready = true;
+        scene.failover = new FailoverPolicy(FailoverPolicy.OnNodeLoss.FAST, Optional.of(10));
+        assertItIsGivenUpAfter(10, primary, scene);
+        scene.failover = new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.of(10));
+        assertItIsGivenUpAfter(30, primary, scene);
+    }
+
+    private static void assertItIsGivenUpAfter(int seconds, SceneNode primary, Scene scene) {
+        assertThat(actions(after(seconds - 1, scene), KubernetesAction.DeletePod.class))
+                .isEmpty();
+        assertThat(only(after(seconds, scene), KubernetesAction.DeletePod.class).name())
+                .isEqualTo(primary.name);
+    }
+
     /** One primary is its own majority: nobody is left to elect its replica. */
     @Test
     void aPrimaryThatNobodyReachesIsGivenUpWhereNobodyCanBeElected() {
@@ -125,9 +144,7 @@ class LostMachineTest {
                 .isEmpty();
 
         lost.ready = false;
-        assertThat(actions(after(29, scene), KubernetesAction.DeletePod.class)).isEmpty();
-        assertThat(only(after(30, scene), KubernetesAction.DeletePod.class).name())
-                .isEqualTo(lost.name);
+        assertItIsGivenUpInTime(lost, scene);
 
         lost.terminating = true;
         assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
@@ -143,9 +160,7 @@ class LostMachineTest {
         assertThat(actions(plan, KubernetesAction.DeletePod.class)).isEmpty();
         assertThat(plan.status().message()).contains("repair the network, or delete the pod");
         hung.ready = false;
-        assertThat(actions(after(29, scene), KubernetesAction.DeletePod.class)).isEmpty();
-        assertThat(only(after(30, scene), KubernetesAction.DeletePod.class).name())
-                .isEqualTo(hung.name);
+        assertItIsGivenUpInTime(hung, scene);
     }
 
     @Test

@@ -182,7 +182,7 @@ class TakeoverTest {
         scene.node(0, 0).died("Error", 137, "");
         for (int ordinal : List.of(1, 2)) {
             scene.node(0, ordinal).linkUp = false;
-            scene.node(0, ordinal).downSeconds = 76;
+            scene.node(0, ordinal).downSeconds = 67;
         }
         scene.node(0, 2).offset = 7;
         ValkeyAction.Failover failover = only(scene.plan(), ValkeyAction.Failover.class);
@@ -190,7 +190,7 @@ class TakeoverTest {
         assertThat(failover.node()).isEqualTo(scene.node(0, 2).name);
         assertThat(scene.plan().status().message()).contains("for too long to be elected; replica " + failover.node());
 
-        scene.node(0, 1).downSeconds = 75;
+        scene.node(0, 1).downSeconds = 66;
         assertThat(actions(scene.plan(), ValkeyAction.Failover.class))
                 .as("one is still electable")
                 .isEmpty();

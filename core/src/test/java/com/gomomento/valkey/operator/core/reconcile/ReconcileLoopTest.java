@@ -299,7 +299,8 @@ class ReconcileLoopTest extends StepFixture {
                                 "oom-score-adj-values",
                                 "propagation-error-behavior",
                                 "rdbcompression",
-                                "repl-diskless-sync-delay"))));
+                                "repl-diskless-sync-delay",
+                                "repl-ping-replica-period"))));
 
         // It was to have ended by now.
         asked.clear();

@@ -2,11 +2,13 @@ package com.gomomento.valkey.operator.core.scene;
 
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Placement;
@@ -63,6 +65,9 @@ public final class Scene {
     public boolean formed;
     public boolean support = true;
     public boolean paused;
+
+    public FailoverPolicy failover = FailoverPolicy.DEFAULT;
+
     /** Release that is wished. */
     public String version = "9.1.2";
 
@@ -188,7 +193,8 @@ public final class Scene {
                 .formedAt(formed ? Optional.of(NOW.minusSeconds(3600)) : Optional.empty())
                 .podAnnotations(podAnnotations)
                 .paused(paused)
-                .build();
+                .build()
+                .withDetails(DeclarationDetails.NONE.withFailover(failover));
     }
 
     public Observation observation() {

@@ -85,6 +85,9 @@ public final class SceneNode {
     /** For how long its link is down, if it is. */
     public long downSeconds;
 
+    /** By how much the last ping of its primary is overdue, while its link is up. */
+    public long pingOverdueSeconds;
+
     public boolean clusterOk = true;
     public PodView.Phase phase = PodView.Phase.RUNNING;
     public Optional<NodeName> replaces = Optional.empty();
@@ -380,7 +383,8 @@ public final class SceneNode {
                         LoadDetails.NONE
                                 .withAppendOnlyFile(appendOnlyFile)
                                 .withModules(modules)
-                                .withSnapshotFailed(snapshotFailed)));
+                                .withSnapshotFailed(snapshotFailed)
+                                .withPingOverdueSeconds(pingOverdueSeconds)));
     }
 
     private OptionalLong down() {

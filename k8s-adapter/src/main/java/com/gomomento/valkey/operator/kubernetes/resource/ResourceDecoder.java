@@ -160,6 +160,7 @@ public final class ResourceDecoder {
                         .withReach(ReachFields.of(spec))
                         .withCaSource(TlsFields.caSource(spec))
                         .withStorage(StorageFields.of(spec))
+                        .withFailover(FailoverFields.of(spec))
                         .withConventions(PodFields.conventions(spec))
                         .withBackup(BackupFields.backup(spec))
                         .withMoverResources(BackupFields.moverResources(spec))

@@ -188,6 +188,7 @@ class SchemaTest {
 
         assertThat(cluster.words("spec.acl[0].permissions[0].keys[0].access")).isEqualTo(Words.KEY_ACCESS.keySet());
         assertThat(cluster.words("spec.placement.zoneSpread")).isEqualTo(Words.ZONE_SPREAD.keySet());
+        assertThat(cluster.words("spec.failover.onNodeLoss")).isEqualTo(FailoverFields.ON_NODE_LOSS.keySet());
         assertThat(cluster.words("spec.storage.fsync")).isEqualTo(StorageFields.FSYNC.keySet());
         assertThat(cluster.words("spec.storage.whenDeleted")).isEqualTo(StorageFields.WHEN_DELETED.keySet());
         assertThat(cluster.words("status.state")).isEqualTo(Words.STATES.keySet());

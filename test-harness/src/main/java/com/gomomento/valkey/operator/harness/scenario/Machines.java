@@ -59,6 +59,16 @@ public final class Machines {
                 () -> Readiness.isNodeReady(client.nodes().withName(node).get()));
     }
 
+    /** Its pods and its kubelet run on, but reach neither other nodes nor the API server. This machine still reaches its pods. */
+    public void cut(String node) {
+        dev(node, "cut");
+    }
+
+    /** Ends {@link #cut}. */
+    public void mend(String node) {
+        dev(node, "mend");
+    }
+
     /** kubelet stands still: what runs there runs on, nothing is started or ended, and Kubernetes hears nothing. */
     public void freezeKubelet(String node) {
         HostProcesses.signal(Signal.STOP, processes.daemon(node + "-kubelet"));

@@ -81,6 +81,13 @@ final class Cost {
         }
     }
 
+    /** The fault is about to cut a Kubernetes node off. The operator may delete its pods, but no shard loses its last copy. */
+    void cutsOff(String node, List<ValkeyClusterHandle> clusters) {
+        nodes.add(node);
+        clusters.forEach(cluster ->
+                disturbs(cluster.pods().stream().filter(this::explainsExitOf).toList()));
+    }
+
     void isOver() {
         until = Instant.now().plus(RETURN);
     }

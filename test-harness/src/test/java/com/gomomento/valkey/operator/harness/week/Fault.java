@@ -15,7 +15,7 @@ enum Fault {
     STORE_DOWN,
     /** The operator is killed, or the API server or a kubelet hangs. The servers run on. */
     CONTROL_DOWN,
-    /** A Kubernetes node loses its power without a word, and comes back later. */
+    /** A Kubernetes node loses its power without a word or is cut off, and comes back later. */
     SILENT_NODE,
     POWER_CUT;
 

@@ -146,7 +146,12 @@ final class WeekRun {
             case SILENT_NODE -> {
                 String node = day.choose("node", nodes);
                 // Kubernetes notices only the longer one.
-                cutPower(List.of(node), () -> bench.machines().kill(node), day.choose("duration", List.of(15, 75)));
+                int seconds = day.choose("duration", List.of(15, 75));
+                if (day.choose("alive", List.of(false, true))) {
+                    cutOff(node, seconds);
+                } else {
+                    cutPower(List.of(node), () -> bench.machines().kill(node), seconds);
+                }
             }
             case POWER_CUT -> cutPower(nodes, bench.machines()::killAll, 1);
             default -> throw new IllegalArgumentException(fault + " hits only one cluster");
@@ -192,6 +197,22 @@ final class WeekRun {
         } finally {
             bench.machines().startAll();
         }
+    }
+
+    private void cutOff(String node, int seconds) {
+        BiConsumer<Integer, TenantRun> note =
+                (_, run) -> run.cost().cutsOff(node, run.tenant().clusters());
+        each(note);
+        tellAll(node + " is cut off");
+        try {
+            bench.machines().cut(node);
+            // The cut takes a moment, in which pods come and go.
+            each(note);
+            Patience.pause(Duration.ofSeconds(seconds));
+        } finally {
+            bench.machines().mend(node);
+        }
+        runs.values().forEach(run -> run.cost().isOver());
     }
 
     private void tellAll(String what) {

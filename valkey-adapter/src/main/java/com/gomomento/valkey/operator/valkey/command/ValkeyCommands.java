@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.ClaimSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.CloseSlots;
@@ -99,7 +100,8 @@ public final class ValkeyCommands {
 
     /** Looks at a node, and runs the command if its guard allows it. */
     ActionResult guarded(Target target, ValkeyAction action, Function<Seen, ActionResult> command) {
-        return switch (look(target)) {
+        // The guard of a takeover must know whether a ping is overdue.
+        return switch (look(target, action instanceof Failover ? Set.of(ServerConfig.PING_PERIOD) : Set.of())) {
             case Unseen unseen -> new Rejected(action.node() + ": " + unseen.reason());
             case Seen seen ->
                 switch (Guards.check(action, seen.now())) {
@@ -127,9 +129,13 @@ public final class ValkeyCommands {
 
     /** Asks a server the same questions as an observation. */
     Look look(Target target) {
+        return look(target, Set.of());
+    }
+
+    private Look look(Target target, Set<String> directives) {
         try {
             AdminConnection connection = connections.to(target);
-            List<Reply> replies = ReportReader.ask(connection, Set.of(), limits.observe());
+            List<Reply> replies = ReportReader.ask(connection, directives, limits.observe());
             return switch (ReportReader.read(replies, new NodesTable.Known())) {
                 case Reachable now -> new Seen(target, connection, now);
                 case Unreachable silent -> new Unseen(silent.detail());

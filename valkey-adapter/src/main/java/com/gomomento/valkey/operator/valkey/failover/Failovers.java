@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.command.ValkeyCommands;
 import com.gomomento.valkey.operator.valkey.read.LinksReader;
@@ -36,7 +37,12 @@ public record Failovers(HeldConnections held, Connections connections, FanOut fa
 
     @Override
     public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
-        held.hold(cluster, servers, hungUp);
+        held.hold(cluster, servers, hungUp, Optional.empty());
+    }
+
+    @Override
+    public Optional<SilencePort> silences() {
+        return Optional.of(new Silences(held, fanOut));
     }
 
     @Override

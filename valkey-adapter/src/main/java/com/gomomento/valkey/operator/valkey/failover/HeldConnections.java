@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.valkey.failover;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.valkey.wire.RespSocket;
 import com.gomomento.valkey.operator.valkey.wire.ServerIdentity;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
  * connections close at once.
  *
  * <p>Only an orderly close (FIN) is reported, because that is how the kernel closes an idle connection. A reset comes from the network.
+ *
+ * <p>A watched connection is also reported if the kernel's probe or a {@code PING} gets no answer, or if it can't be opened in time.
  *
  * <p>These are plain sockets, because GLIDE reconnects silently.
  */
@@ -49,6 +52,9 @@ public final class HeldConnections implements AutoCloseable {
     /** Servers with the directive {@code timeout}, and some firewalls, close an idle connection. */
     private static final Duration PING = Duration.ofSeconds(20);
 
+    /** A {@code PING} stops the kernel's probes until it is answered. So it is sent just after their second round, and does not delay their report. */
+    private static final Duration FREQUENT_PING = Duration.ofMillis(2_250);
+
     private final Map<ClusterKey, Map<Address, Connection>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
     private final LongFunction<Duration> untilLogin;
@@ -66,10 +72,14 @@ public final class HeldConnections implements AutoCloseable {
     private record Address(NodeName name, String ip, int port) {}
 
     /** See {@link com.gomomento.valkey.operator.core.port.FailoverPort#hold}. */
-    void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
+    void hold(
+            ClusterKey cluster,
+            List<Target> servers,
+            Function<NodeName, HangUp> hungUp,
+            Optional<SilencePort.Watch> watch) {
         long end = System.nanoTime() + OPENING.toNanos();
         try {
-            for (Connection connection : change(cluster, servers, hungUp)) {
+            for (Connection connection : change(cluster, servers, hungUp, watch)) {
                 var _ = connection.tried.await(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
@@ -79,7 +89,10 @@ public final class HeldConnections implements AutoCloseable {
 
     /** Returns the cluster's connections after the change. */
     private synchronized List<Connection> change(
-            ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
+            ClusterKey cluster,
+            List<Target> servers,
+            Function<NodeName, HangUp> hungUp,
+            Optional<SilencePort.Watch> watch) {
         if (closed) {
             return List.of();
         }
@@ -90,7 +103,8 @@ public final class HeldConnections implements AutoCloseable {
                         server -> new Address(server.name(), server.ip(), server.port()), Function.identity()));
         connections.entrySet().removeIf(entry -> {
             boolean surplus = !wanted.containsKey(entry.getKey())
-                    || !entry.getValue().thread.isAlive();
+                    || !entry.getValue().thread.isAlive()
+                    || !entry.getValue().isWatchedAs(watch);
             if (surplus) {
                 entry.getValue().release();
             }
@@ -99,8 +113,8 @@ public final class HeldConnections implements AutoCloseable {
         wanted.forEach((address, target) -> {
             Runnable report = () -> onHangUp.accept(cluster, () -> report(hungUp.apply(target.name())));
             connections
-                    .computeIfAbsent(address, _ -> new Connection(target, report))
-                    .update(target, report);
+                    .computeIfAbsent(address, _ -> new Connection(target, report, watch))
+                    .update(target, report, watch);
         });
         if (connections.isEmpty()) {
             clusters.remove(cluster);
@@ -137,16 +151,28 @@ public final class HeldConnections implements AutoCloseable {
 
         private volatile RespSocket socket;
         private volatile Runnable report;
+        private volatile Optional<SilencePort.Watch> watch;
         private volatile boolean released;
 
-        Connection(Target target, Runnable report) {
+        Connection(Target target, Runnable report, Optional<SilencePort.Watch> watch) {
+            this.watch = watch;
             this.target = target;
             this.report = report;
             this.socket = new RespSocket(target);
             this.thread = Thread.ofVirtual().name("lifeline " + target.name()).start(this::run);
         }
 
-        void update(Target newTarget, Runnable newReport) {
+        /** False if the socket would need other settings. */
+        boolean isWatchedAs(Optional<SilencePort.Watch> wanted) {
+            return watch.map(SilencePort.Watch::pings).equals(wanted.map(SilencePort.Watch::pings));
+        }
+
+        private void reportSilence() {
+            watch.filter(_ -> !released).ifPresent(watching -> watching.silent().accept(target.name()));
+        }
+
+        void update(Target newTarget, Runnable newReport, Optional<SilencePort.Watch> newWatch) {
+            watch = newWatch;
             target = newTarget;
             report = newReport;
         }
@@ -190,6 +216,9 @@ public final class HeldConnections implements AutoCloseable {
                     return false;
                 }
                 mine.dial(CONNECT);
+                if (watch.isPresent()) {
+                    mine.probeEachSecond();
+                }
                 Duration delay = untilLogin.apply(System.nanoTime());
                 if (delay.isPositive()) {
                     tried.countDown();
@@ -197,7 +226,7 @@ public final class HeldConnections implements AutoCloseable {
                         return true;
                     }
                 }
-                mine.waitAtMost(PING);
+
                 // Logs in, so that administrators see whose connection this is. It also works without a login.
                 if (ServerIdentity.doubt(server, CONNECT).isEmpty()) {
                     mine.send(mine.introduction());
@@ -206,22 +235,36 @@ public final class HeldConnections implements AutoCloseable {
                 return awaitEnd(mine);
             } catch (IOException e) {
                 tried.countDown();
+                // The kernel reports a probe without an answer in the words of an ordinary socket error.
+                if (e instanceof SocketTimeoutException
+                        || String.valueOf(e.getMessage()).contains("timed out")) {
+                    reportSilence();
+                }
                 return false;
             }
         }
 
-        private static boolean awaitEnd(RespSocket connection) throws IOException {
+        private boolean awaitEnd(RespSocket connection) throws IOException {
+            Duration idle = watch.filter(SilencePort.Watch::pings).isPresent() ? FREQUENT_PING : PING;
             byte[] answer = new byte[USUAL_ANSWER];
+            boolean asked = false;
             for (int left = LONGEST_ANSWER; left > 0; ) {
+                connection.waitAtMost(asked ? SilencePort.REPORTED_AFTER : idle);
                 try {
                     int count = connection.channel().getInputStream().read(answer);
                     if (count < 0) {
                         return true;
                     }
                     left -= count;
+                    asked = false;
                 } catch (SocketTimeoutException e) {
-                    connection.send(List.of(List.of("PING")));
-                    left = LONGEST_ANSWER;
+                    if (asked) {
+                        reportSilence();
+                    } else {
+                        connection.send(List.of(List.of("PING")));
+                        left = LONGEST_ANSWER;
+                    }
+                    asked = !asked;
                 }
             }
             return false;

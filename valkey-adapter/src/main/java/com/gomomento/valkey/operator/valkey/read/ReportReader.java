@@ -171,7 +171,7 @@ public final class ReportReader {
                         : MigrationsReader.read(migrations),
                 info.memory(),
                 directives,
-                all.load());
+                all.load(directives));
     }
 
     static Role role(InfoText info) throws MalformedReply {

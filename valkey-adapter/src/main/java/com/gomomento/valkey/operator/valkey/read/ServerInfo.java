@@ -1,8 +1,11 @@
 package com.gomomento.valkey.operator.valkey.read;
 
+import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,14 +42,21 @@ record ServerInfo(InfoText fields, Optional<LoadedModules> modules) {
         return new ServerInfo(fields, Optional.of(new LoadedModules(names, fields.orZero("unexpected_error_replies"))));
     }
 
-    /** The server's recent load, with its modules. */
-    NodeReport.Load load() throws MalformedReply {
+    /** The server's recent load, with its modules. {@code directives} are those that it has reported. */
+    NodeReport.Load load(Map<String, String> directives) throws MalformedReply {
         NodeReport.Load load = fields.load();
         return new NodeReport.Load(
                 load.changes(),
                 load.commandsPerSecond(),
                 load.bytesPerSecond(),
                 load.fork(),
-                load.details().withModules(modules));
+                load.details().withModules(modules).withPingOverdueSeconds(pingOverdueSeconds(directives)));
+    }
+
+    private long pingOverdueSeconds(Map<String, String> directives) throws MalformedReply {
+        String period = directives.getOrDefault(ServerConfig.PING_PERIOD, "");
+        return Check.isDigits(period, 10) && fields.find("master_link_status").equals(Optional.of("up"))
+                ? Math.max(0, fields.age("master_last_io_seconds_ago") - Long.parseLong(period))
+                : 0;
     }
 }

@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.valkey.wire.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,6 @@ public final class StandaloneReader {
     /** The directive that holds the operator's note. A standalone server accepts it and has no use for it. */
     public static final String NOTE = "cluster-announce-human-nodename";
 
-    private static final String PING_PERIOD = "repl-ping-replica-period";
     private static final Pattern REPLICA =
             Pattern.compile("ip=([^,]{1,64}),port=\\d+,state=(\\w+),offset=-?\\d+,lag=(-?\\d{1,18})");
     private static final Pattern ID = Pattern.compile("[0-9a-f]{40}");
@@ -41,7 +41,7 @@ public final class StandaloneReader {
     /** Returns the questions for one round trip. The note comes last, so it is never older than the role. */
     public static List<List<String>> questions(Set<String> directives) {
         Set<String> names = new TreeSet<>(directives);
-        names.addAll(List.of(NOTE, PING_PERIOD));
+        names.addAll(List.of(NOTE, ServerConfig.PING_PERIOD));
         return List.of(ReportReader.INFO, ReportReader.configGet(names));
     }
 
@@ -76,7 +76,8 @@ public final class StandaloneReader {
         InfoText info = all.fields();
         boolean replica = ReportReader.role(info) == Role.REPLICA;
         String note = directives.getOrDefault(NOTE, "");
-        String period = directives.getOrDefault(PING_PERIOD, "");
+        String period = directives.getOrDefault(ServerConfig.PING_PERIOD, "");
+        NodeReport.Load load = all.load(directives);
         directives.keySet().retainAll(asked);
         directives.replaceAll((_, value) -> ServerObserver.kept(value));
         return new StandaloneReport.Answer(
@@ -92,7 +93,7 @@ public final class StandaloneReader {
                 info.find("shutdown_in_milliseconds").isPresent(),
                 info.memory(),
                 directives,
-                all.load());
+                load);
     }
 
     private static String id(InfoText info, String name) throws MalformedReply {

@@ -13,6 +13,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import jdk.net.ExtendedSocketOptions;
 
 /** A connection to one port of a server, without GLIDE. Another thread may close it at any time, which ends every wait. */
 public final class RespSocket implements AutoCloseable {
@@ -130,6 +131,19 @@ public final class RespSocket implements AutoCloseable {
         } catch (SocketTimeoutException e) {
             return false;
         }
+    }
+
+    /**
+     * Lets the kernel probe the idle connection each second, and break it after one probe without an answer. It sends no probe while a
+     * byte is unacknowledged.
+     */
+    public void probeEachSecond() throws IOException {
+        if (wire.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPCOUNT)) {
+            wire.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 1);
+            wire.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1);
+            wire.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 1);
+        }
+        wire.setKeepAlive(true);
     }
 
     /** Sets the limit for each read from {@link #channel}. */

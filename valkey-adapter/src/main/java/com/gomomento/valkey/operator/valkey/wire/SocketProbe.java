@@ -122,7 +122,13 @@ public final class SocketProbe {
         return new Listening(clients, port(target, target.port() + RespSocket.BUS_DISTANCE, limit));
     }
 
-    private static Listening.Port port(Target target, int port, Duration limit) {
+    /** Returns the ports of a server: the one for clients, and the bus. */
+    public static List<Integer> ports(Target target) {
+        return List.of(target.port(), target.port() + RespSocket.BUS_DISTANCE);
+    }
+
+    /** Tries one port, without sending anything. */
+    public static Listening.Port port(Target target, int port, Duration limit) {
         try (RespSocket socket = new RespSocket(target)) {
             socket.connect(port, limit);
             return Listening.Port.OPEN;

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.valkey.wire.FanOut;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,14 +54,51 @@ class HeldConnectionsTest {
         }
     }
 
+    @Test
+    void aPingWithoutAnAnswerIsReported() throws IOException, InterruptedException {
+        BlockingQueue<NodeName> silent = new LinkedBlockingQueue<>();
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                HeldConnections _ =
+                        holding(server, Duration.ZERO, Optional.of(new SilencePort.Watch(true, silent::add)));
+                Socket line = server.accept()) {
+            assertThat(silent.take()).isEqualTo(PRIMARY);
+            assertThat(line.getInputStream().readNBytes(line.getInputStream().available()))
+                    .asString(US_ASCII)
+                    .contains("PING");
+            assertThat(ended).isEmpty();
+        }
+    }
+
+    @Test
+    void aKnockIsAnsweredByAPortThatRefuses() throws IOException, InterruptedException {
+        BlockingQueue<Boolean> answers = new LinkedBlockingQueue<>();
+        ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        closed.close();
+        Target target = new Target(
+                PRIMARY, closed.getInetAddress().getHostAddress(), closed.getLocalPort(), SecretText.of("secret"));
+        try (FanOut fanOut = new FanOut();
+                HeldConnections held = new HeldConnections((_, report) -> report.run())) {
+            new Silences(held, fanOut).knock(List.of(target), answers::add);
+            assertThat(answers.take()).isTrue();
+        }
+    }
+
     private HeldConnections holding(ServerSocket server, Duration untilLogin) {
+        return holding(server, untilLogin, Optional.empty());
+    }
+
+    private HeldConnections holding(ServerSocket server, Duration untilLogin, Optional<SilencePort.Watch> watch) {
         HeldConnections lines = new HeldConnections((_, report) -> report.run(), _ -> untilLogin);
         Target target = new Target(
                 PRIMARY, server.getInetAddress().getHostAddress(), server.getLocalPort(), SecretText.of("secret"));
-        lines.hold(new ClusterKey("shop", "cache"), List.of(target), name -> () -> {
-            ended.add(name);
-            return Optional.empty();
-        });
+        lines.hold(
+                new ClusterKey("shop", "cache"),
+                List.of(target),
+                name -> () -> {
+                    ended.add(name);
+                    return Optional.empty();
+                },
+                watch);
         return lines;
     }
 }

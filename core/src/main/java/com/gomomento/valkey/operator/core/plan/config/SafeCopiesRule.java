@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
+import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -20,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Gap: an unplanned full sync, such as after a replica was cut off, could get a server OOM-killed.
@@ -68,14 +70,19 @@ public final class SafeCopiesRule implements Rule.Repair {
         SortedMap<String, String> told = member.answer().orElseThrow().directives();
         SortedMap<String, String> wanted = new TreeMap<>(ServerConfig.COPY_DEFAULTS);
         wanted.put(WAIT, delay(member, told, situation));
+        // The pods of earlier releases have started without it.
+        wanted.put(ServerConfig.PING_PERIOD, "1");
         buffer(member, told, situation).ifPresent(limit -> wanted.put(ServerConfig.BUFFER_LIMIT, limit));
 
         // A server that does not report a directive does not know it.
         wanted.entrySet()
                 .removeIf(entry ->
                         !told.containsKey(entry.getKey()) || entry.getValue().equals(told.get(entry.getKey())));
-        wanted.keySet().removeAll(situation.inputs().directives().notedNames(pod));
-        wanted.keySet().removeAll(situation.spec().server().directives().keySet());
+        Stream.concat(
+                        situation.inputs().directives().notedNames(pod).stream(),
+                        situation.spec().server().directives().keySet().stream())
+                .map(Directive::nameOf)
+                .forEach(wanted.keySet()::remove);
         return wanted;
     }
 

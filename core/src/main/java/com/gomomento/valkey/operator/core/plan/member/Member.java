@@ -210,6 +210,11 @@ public record Member(
         return pod.filter(view -> view.ready() || view.exit().isPresent()).isPresent();
     }
 
+    /** True if an inquiry has found its Kubernetes node lost. Kubernetes may still call its pod Ready. */
+    public boolean isOnLostNode() {
+        return !live() && pod.flatMap(view -> view.details().nodeSilence()).isPresent();
+    }
+
     /** True if the Kubernetes node accepts connections to the server, but the server does nothing. */
     public boolean hangs() {
         return silent() && report.hung();

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.primaries;
 
-import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -8,6 +7,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
+import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -16,8 +16,9 @@ import java.time.Instant;
  *
  * <p>Action: delete its pod. From then on the primary is dead for good, and a replica can take over.
  *
- * <p>Evidence: for 30 s, the operator and the replicas have not reached it, and Kubernetes does not call its pod Ready. A
- * replica had nearly all data when the silence began.
+ * <p>Evidence: for 4 s, the operator and the replicas have not reached it, and the API server does not reach its kubelet or does not
+ * call its pod Ready. With {@code WaitForKubernetes}, the pod must not be Ready, and the time is 30 s. A replica had nearly all data
+ * when the silence began.
  *
  * <p>Guard: the pod's UID.
  *
@@ -33,7 +34,30 @@ public final class FenceRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Member member : situation.members().values()) {
-            if (!member.silent() || !UnreachablePrimary.abandoned(member, situation)) {
+            if (!member.silent()) {
+                continue;
+            }
+            if (UnreachablePrimary.isLostWithNode(member, situation)) {
+                draft.tellOnce(
+                        member.name().value(),
+                        "lost",
+                        Journal.Level.WARN,
+                        "operator.controller.failover",
+                        "Kubernetes node of primary is lost, deleting its pod",
+                        "node",
+                        member.name(),
+                        "machine",
+                        member.machine().orElseThrow());
+                giveUp(member, draft);
+                continue;
+            }
+            if (situation.spec().failover().isFast()
+                    && isNew(member, situation)
+                    && situation.shardOf(member).owner().isEmpty()) {
+                // No watch reports that the replicas miss it.
+                draft.wakeWhenNoticed();
+            }
+            if (!UnreachablePrimary.abandoned(member, situation)) {
                 continue;
             }
             // A Ready primary may serve clients that the operator does not see, even if it seems to hang.
@@ -43,21 +67,32 @@ public final class FenceRule implements Rule.Repair {
                 tellIfStuck(member, situation, draft);
                 continue;
             }
-            Instant due = situation.missing().silentSince(member).plus(UnreachablePrimary.PATIENCE);
+            Duration patience = UnreachablePrimary.patience(member, situation);
+            Instant due = situation.missing().silentSince(member).plus(patience);
             if (due.isAfter(situation.now())) {
-                draft.waitUntil(
-                        member.name() + " has not answered for " + UnreachablePrimary.PATIENCE.toSeconds() + " s");
+                draft.waitUntil(member.name() + " has not answered for " + patience.toSeconds() + " s");
                 draft.wakeBy(due);
                 continue;
             }
-            PodView pod = member.pod().orElseThrow();
-            draft.because(
-                    Reason.Kind.UNSERVED,
-                    "giving up primary " + member.name()
-                            + ", which neither the operator nor its replicas nor Kubernetes can reach; a replica takes over");
-            // If its Kubernetes node comes back, the kubelet ends the server.
-            draft.act(new KubernetesAction.DeletePod(pod, GRACE_SECONDS));
+            giveUp(member, draft);
         }
+    }
+
+    private static boolean isNew(Member silent, Situation situation) {
+        return situation
+                .missing()
+                .silentSince(silent)
+                .plus(situation.spec().failover().beforeTakeover())
+                .isAfter(situation.now());
+    }
+
+    private static void giveUp(Member member, Draft draft) {
+        draft.because(
+                Reason.Kind.UNSERVED,
+                "giving up primary " + member.name()
+                        + ", which neither the operator nor its replicas nor Kubernetes can reach; a replica takes over");
+        // If its Kubernetes node comes back, the kubelet ends the server.
+        draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), GRACE_SECONDS));
     }
 
     /** Asks the user to act after a minute. By then Kubernetes would have noticed a lost Kubernetes node or a process that hangs. */

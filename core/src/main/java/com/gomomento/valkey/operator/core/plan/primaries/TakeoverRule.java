@@ -30,7 +30,7 @@ import java.util.Optional;
  *
  * <p>Action: wait until Valkey elects one of them; if it can't, let the replica with the most data take over.
  *
- * <p>Evidence: Kubernetes says that the primary has ended. Other primaries count as alive if they only don't answer the operator.
+ * <p>Evidence: the primary has ended, or its pod is deleted. Other primaries count as alive if they only don't answer the operator.
  * The replica has a whole copy. Silent siblings that may have more get 10 s, and as long as they are Ready if the
  * replica is cut off from them, too. If the lost primaries may have elected a replica behind a network partition, epochs are raised first.
  *
@@ -57,7 +57,11 @@ public final class TakeoverRule implements Rule.Repair {
             return;
         }
         for (Shard shard : situation.shards().values()) {
-            boolean elsewhere = !situation.missing().servedUnseen(shard).isEmpty();
+            // Servers believe in a link to a lost Kubernetes node for some seconds more.
+            boolean elsewhere = !situation.missing().servedUnseen(shard).isEmpty()
+                    && shard.members().stream()
+                            .filter(situation.missing()::reachedByPeers)
+                            .anyMatch(member -> !member.isOnLostNode());
             if (shard.owner().isPresent()
                     || shard.lead().isPresent()
                     || elsewhere
@@ -153,7 +157,7 @@ public final class TakeoverRule implements Rule.Repair {
                             + beyond.get().name()
                             + " runs and may have newer data; repair the network, or delete that pod to let replica "
                             + best.name() + " take over");
-        } else if (!Guards.abandoned(best.answer().orElseThrow(), primary)) {
+        } else if (!hasNoticed(best, primary, situation)) {
             draft.because(
                     Reason.Kind.UNSERVED,
                     "shard " + shard.id().index() + " has no primary; waiting until replica " + best.name()
@@ -169,6 +173,14 @@ public final class TakeoverRule implements Rule.Repair {
         }
     }
 
+    /** On a lost Kubernetes node, an overdue ping is enough. A server that has seen no majority for 5 s refuses clients for 5 s more. */
+    private static boolean hasNoticed(Member replica, NodeId primary, Situation situation) {
+        Reachable answer = replica.answer().orElseThrow();
+        return UnreachablePrimary.isOnLostNode(primary, situation)
+                ? Guards.misses(answer, primary)
+                : Guards.abandoned(answer, primary);
+    }
+
     /** True for a former primary that has never been in sync as a replica, if another replica was in sync until recently. */
     private static boolean hasOwnHistory(Member member, List<Member> followers, Situation situation) {
         return !situation.spec().isStandalone()
@@ -182,7 +194,7 @@ public final class TakeoverRule implements Rule.Repair {
      */
     private static Optional<Member> siblingBeyondACut(Shard shard, Member replica) {
         return shard.members().stream()
-                .filter(member -> member.silent() && !member.loads() && member.vouchedFor())
+                .filter(member -> member.silent() && !member.loads() && member.vouchedFor() && !member.isOnLostNode())
                 .filter(member -> Guards.dead(
                         replica.answer().orElseThrow(), member.nodeId().orElseThrow()))
                 .findFirst();
@@ -211,6 +223,7 @@ public final class TakeoverRule implements Rule.Repair {
         List<MemberBelief> voters = Succession.voters(replica);
         long alive = voters.stream()
                 .filter(line -> mayBeAlive(line.id(), replica, situation)
+                        && !UnreachablePrimary.isOnLostNode(line.id(), situation)
                         && (line.health() == Health.OK || !UnreachablePrimary.outOfReach(line.id(), situation)))
                 .count();
         return alive >= voters.size() / 2 + 1;
@@ -249,7 +262,7 @@ public final class TakeoverRule implements Rule.Repair {
                 .filter(line -> line.health() == Health.OK && line.linkUp())
                 .isPresent();
         if (lost != null) {
-            return linked && !situation.deaths().seenToEnd(lost);
+            return linked && !situation.deaths().seenToEnd(lost) && !lost.isOnLostNode();
         }
         // No member is known to have this node id. It may be a pod that has not told its id yet.
         boolean someoneUnheard = situation.members().values().stream()
@@ -270,7 +283,7 @@ public final class TakeoverRule implements Rule.Repair {
      */
     private static boolean betterMayReturn(Shard shard, Instant noticed, Situation situation) {
         return shard.members().stream()
-                .filter(member -> member.silent() && !member.loads())
+                .filter(member -> member.silent() && !member.loads() && !member.isOnLostNode())
                 .map(situation.missing()::silentSince)
                 .map(since -> since.isAfter(noticed) ? since : noticed)
                 .anyMatch(since -> since.plus(PATIENCE).isAfter(situation.now()));

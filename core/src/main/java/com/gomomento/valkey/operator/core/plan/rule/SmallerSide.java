@@ -40,6 +40,7 @@ public final class SmallerSide {
     private static boolean isCutOffFrom(Member primary, Member replica) {
         return replica.silent()
                 && replica.vouchedFor()
+                && !replica.isOnLostNode()
                 && !replica.hangs()
                 && !replica.loads()
                 && Guards.dead(primary.answer().orElseThrow(), replica.nodeId().orElseThrow());

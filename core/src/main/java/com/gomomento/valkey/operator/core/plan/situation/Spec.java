@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.External;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
@@ -98,6 +99,10 @@ public final class Spec {
 
     public Optional<Bootstrap> bootstrap() {
         return declared.details().bootstrap();
+    }
+
+    public FailoverPolicy failover() {
+        return declared.details().failover();
     }
 
     public MoverResources moverResources() {

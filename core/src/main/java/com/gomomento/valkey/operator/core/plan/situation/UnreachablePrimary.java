@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
@@ -9,17 +11,71 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /** Tells whether a primary that does not answer is out of reach for everybody. */
 public final class UnreachablePrimary {
 
-    /** A primary is given up after it was out of reach for this long. */
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** With {@code WaitForKubernetes}, a primary is given up after it was out of reach for this long. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /** An operator that was lost with its Kubernetes node runs on another within this time. */
     private static final Duration AWAY = Duration.ofMinutes(2);
 
+    /** Kubernetes may need 55 s to report a lost Kubernetes node, and by default a replica stands for election for 56 s. */
+    private static final long MARGIN_SECONDS = 10;
+
     private UnreachablePrimary() {}
+
+    /**
+     * Returns how long a primary that is not Ready must be silent before it is given up. If no replica is Ready either, the fault may be
+     * between the API server and all kubelets, so the time is not shortened.
+     */
+    public static Duration patience(Member primary, Situation situation) {
+        FailoverPolicy policy = situation.spec().failover();
+        return policy.isFast() && followers(primary, situation).stream().anyMatch(Member::vouchedFor)
+                ? policy.beforeTakeover()
+                : PATIENCE;
+    }
+
+    /**
+     * True if a primary's Kubernetes node is lost, and a replica can take over at once. All replicas elsewhere answer and miss the primary, one
+     * of them was in sync until then, and too few primaries are left to vote.
+     */
+    public static boolean isLostWithNode(Member primary, Situation situation) {
+        if (!primary.isOnLostNode() || !isMissedWithoutVote(primary, situation)) {
+            return false;
+        }
+        Duration silence =
+                primary.pod().flatMap(pod -> pod.details().nodeSilence()).orElseThrow();
+        return situation.shardOf(primary).members().stream()
+                        .noneMatch(member -> member.silent() && !member.isOnLostNode())
+                && followers(primary, situation).stream()
+                        .anyMatch(replica -> replica.holdsCopy()
+                                && Guards.wasInSync(replica.answer().orElseThrow(), silence));
+    }
+
+    /** Like {@link #abandoned}, but it holds seconds before the servers call the primary failed. */
+    private static boolean isMissedWithoutVote(Member primary, Situation situation) {
+        return isMissed(primary, situation, (replica, id) -> {
+            List<MemberBelief> voters = Succession.voters(replica);
+            long left = voters.stream()
+                    .filter(voter -> voter.health() == MemberBelief.Health.OK
+                            && !voter.id().equals(id)
+                            && !isOnLostNode(voter.id(), situation))
+                    .count();
+            return Guards.misses(replica.answer().orElseThrow(), id) && 2 * left <= voters.size();
+        });
+    }
+
+    /** True if the member with this node id is on a lost Kubernetes node, whether its pod is being deleted or not. */
+    public static boolean isOnLostNode(NodeId id, Situation situation) {
+        return situation
+                .standing(id)
+                .or(() -> situation.lost(id))
+                .filter(Member::isOnLostNode)
+                .isPresent();
+    }
 
     /** True if a silent primary can't vote: it meets every condition for being given up, except that it may have no replica. */
     public static boolean outOfReach(NodeId id, Situation situation) {
@@ -39,6 +95,7 @@ public final class UnreachablePrimary {
     public static boolean hangs(Member member, Situation situation) {
         return member.hangs()
                 && (abandoned(member, situation)
+                        || (situation.spec().failover().isFast() && isMissedWithoutVote(member, situation))
                         || situation.shards().values().stream()
                                 .filter(shard -> shard.owner().isEmpty())
                                 .flatMap(shard -> Succession.followers(shard, situation).stream())
@@ -58,20 +115,30 @@ public final class UnreachablePrimary {
      * recent data. False if the shard has an owner.
      */
     public static boolean abandoned(Member member, Situation situation) {
+        return isMissed(
+                member,
+                situation,
+                (replica, id) ->
+                        Guards.abandoned(replica.answer().orElseThrow(), id) && !Succession.reachesMajority(replica));
+    }
+
+    private static boolean isMissed(Member member, Situation situation, BiPredicate<Member, NodeId> byReplica) {
         if (member.pod().isEmpty()
                 || member.nodeId().isEmpty()
                 || situation.shardOf(member).owner().isPresent()) {
             return false;
         }
         NodeId id = member.nodeId().get();
-        List<Member> followers = situation.shardOf(member).live().stream()
-                .filter(other -> other.follows().filter(id::equals).isPresent())
-                .toList();
+        List<Member> followers = followers(member, situation);
         return !situation.believedSlots(id).isEmpty()
                 && followers.stream().anyMatch(other -> isElectable(other, member, situation))
-                && followers.stream()
-                        .allMatch(other -> Guards.abandoned(other.answer().orElseThrow(), id)
-                                && !Succession.reachesMajority(other));
+                && followers.stream().allMatch(other -> byReplica.test(other, id));
+    }
+
+    private static List<Member> followers(Member primary, Situation situation) {
+        return situation.shardOf(primary).live().stream()
+                .filter(other -> other.follows().equals(primary.nodeId()))
+                .toList();
     }
 
     /**
@@ -96,7 +163,7 @@ public final class UnreachablePrimary {
                         .filter(link -> link.up()
                                 || ServerConfig.standsForElection(
                                         situation.spec().resolved(),
-                                        link.downSeconds().orElse(Long.MAX_VALUE) - silentSeconds))
+                                        link.downSeconds().orElse(Long.MAX_VALUE) - silentSeconds - MARGIN_SECONDS))
                         .isPresent();
     }
 }

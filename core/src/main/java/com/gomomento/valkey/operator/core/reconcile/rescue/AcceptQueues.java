@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -23,10 +24,13 @@ import java.util.TreeMap;
  * the same. So the operator opens and closes connections until the kernel takes no more. That happens only if the process accepts none.
  * Then the kubelet's probe fails, too, and that evidence has not passed through the operator's network.
  */
-record AcceptQueues(Context context, FailoverPort port) {
+record AcceptQueues(Context context, FailoverPort port, FailoverPolicy policy) {
 
-    /** The kubelet needs about 5 s more, and the primary is given up after 30 s. */
+    /** The kubelet needs about 5 s more, and with {@code WaitForKubernetes} the primary is given up after 30 s. */
     private static final Duration HUNG = Duration.ofSeconds(25);
+
+    /** The kubelet's probes take at least this long to fail. */
+    private static final Duration PROBING = Duration.ofSeconds(4);
 
     /** Linux allows no longer backlog by default. Valkey's default is 511. */
     private static final int MOST_CONNECTIONS = 4200;
@@ -43,7 +47,7 @@ record AcceptQueues(Context context, FailoverPort port) {
         List<NodeName> due = new ArrayList<>();
         ledger.hungSince().forEach((name, since) -> {
             String key = "fill the backlog of " + name;
-            Duration overdue = Duration.between(since.plus(HUNG), now);
+            Duration overdue = Duration.between(since.plus(patience()), now);
             if (!overdue.isNegative()
                     && observation.report(name).hung()
                     && !ledger.pending().getOrDefault(key, now).isAfter(now)) {
@@ -63,5 +67,11 @@ record AcceptQueues(Context context, FailoverPort port) {
             due.removeIf(name -> ports.getOrDefault(name, Listening.SILENT).clients() != Listening.Port.OPEN);
         }
         return next;
+    }
+
+    private Duration patience() {
+        return policy.isFast()
+                ? Collections.max(List.of(Duration.ZERO, policy.beforeTakeover().minus(PROBING)))
+                : HUNG;
     }
 }

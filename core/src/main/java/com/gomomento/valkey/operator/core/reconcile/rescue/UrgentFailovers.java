@@ -32,10 +32,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The failovers of one step that can't wait for a plan: of primaries that are about to end, or have just ended. */
+/** The failovers of one step that can't wait for a plan: of primaries that are about to end, have just ended, or are lost with their Kubernetes node. */
 public final class UrgentFailovers {
     /** A kubelet reports the end of a container within this time. */
     private static final Duration REPORTING = Duration.ofSeconds(1);
@@ -46,12 +47,17 @@ public final class UrgentFailovers {
     /** A kubelet that shuts down has ended a pod within the pod's grace period. */
     private static final Duration SHUTDOWN = Duration.ofSeconds(30);
 
+    /** With fewer primaries, the others are no majority when one is lost. */
+    private static final int LEAST_VOTERS = 3;
+
     private final Context context;
     private final Optional<FailoverPort> port;
     private final Ledger ledger;
+    private final NodeWatch nodes;
     private final SortedMap<String, Instant> given = new TreeMap<>();
 
-    public UrgentFailovers(Context context, ClusterDeclaration cluster, Ledger ledger) {
+    public UrgentFailovers(Context context, ClusterDeclaration cluster, Ledger ledger, NodeWatch nodes) {
+        this.nodes = nodes;
         this.context = context;
         this.port = context.valkey().failovers().filter(_ -> ChangeGate.isOpen(cluster));
         this.ledger = ledger;
@@ -90,10 +96,7 @@ public final class UrgentFailovers {
     }
 
     private boolean mayLead(PodView pod, KubernetesView view) {
-        return !ledger.silentSince().containsKey(pod.name())
-                && Optional.ofNullable(view.records().get(pod.name()))
-                        .flatMap(record -> record.status().role())
-                        .equals(Optional.of(Role.PRIMARY));
+        return !ledger.silentSince().containsKey(pod.name()) && Observations.isRecordedPrimary(view, pod.name());
     }
 
     private void handOver(PodView pod, KubernetesView view, FailoverPort failovers) {
@@ -128,21 +131,28 @@ public final class UrgentFailovers {
     }
 
     private void order(ValkeyAction.Failover failover, String why) {
-        ActionResult result =
-                context.valkey().execute(context.targets(), List.of(failover)).getFirst();
+        note(
+                failover,
+                context.valkey().execute(context.targets(), List.of(failover)).getFirst(),
+                why);
+    }
+
+    private void note(ValkeyAction.Failover failover, ActionResult result, String why) {
         if (ActionJournal.wasIssued(result)) {
             context.journal().record(ActionJournal.ofFailover(context.key(), failover, why));
             given.put(failover.key(), context.now().plus(ELECTION));
         }
     }
 
-    /** Watches the primaries that have a replica, and has replicas elected whose primaries a kubelet saw end. */
+    /** Watches the primaries that have a replica, and has replicas elected whose primaries have ended or are lost. */
     public void watch(Observation observation) {
         if (port.isEmpty()) {
             OpenConnections.closeIdle(context.valkey(), context.key());
             return;
         }
         FailoverPort failovers = port.get();
+        nodes.reportSilent(observation, context.targets());
+        electOnLostNodes(observation, failovers);
         Set<NodeId> followed = new HashSet<>();
         SortedMap<NodeName, NodeId> primaries = new TreeMap<>();
         observation.reports().forEach((name, report) -> {
@@ -166,10 +176,13 @@ public final class UrgentFailovers {
                 reach.put(pod.name(), other.at(pod.name(), pod.ip().get()).onlyIf(id.get()));
             }
         }
+        boolean nobodyVotes = Observations.answering(observation.reports()).values().stream()
+                .limit(1)
+                .allMatch(server -> server.view().voters().size() < LEAST_VOTERS);
         primaries.values().retainAll(followed);
         Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
-        hold(failovers, later, primaries, () -> observation);
-        given.putAll(new AcceptQueues(context, failovers).fill(ledger, observation));
+        hold(failovers, later, primaries, () -> observation, nobodyVotes);
+        given.putAll(new AcceptQueues(context, failovers, nodes.policy()).fill(ledger, observation));
     }
 
     /**
@@ -185,25 +198,43 @@ public final class UrgentFailovers {
                 Observations.recordedId(view, pod.name()).ifPresent(id -> primaries.put(pod.name(), id));
             }
         }
-        port.ifPresent(failovers -> hold(failovers, context, primaries, observe));
+        port.ifPresent(failovers -> hold(failovers, context, primaries, observe, primaries.size() < LEAST_VOTERS));
         return port.isPresent();
     }
 
-    private static void hold(
+    private void hold(
             FailoverPort failovers,
             Context context,
             SortedMap<NodeName, NodeId> primaries,
-            Supplier<Observation> observe) {
-        failovers.hold(
-                context.key(),
-                context.targets(primaries.keySet()).stream()
-                        .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
-                        .toList(),
-                name -> new CrashFailover(
-                        context,
-                        failovers,
-                        name,
-                        () -> Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observe.get())));
+            Supplier<Observation> observe,
+            boolean nobodyVotes) {
+        List<Target> servers = context.targets(primaries.keySet()).stream()
+                .map(server -> server.onlyIf(Objects.requireNonNull(primaries.get(server.name()))))
+                .toList();
+        Function<NodeName, FailoverPort.HangUp> hungUp = name -> new CrashFailover(
+                context,
+                failovers,
+                name,
+                () -> Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observe.get()));
+        nodes.of(servers, nobodyVotes)
+                .ifPresentOrElse(
+                        watch -> failovers.silences().orElseThrow().hold(context.key(), servers, hungUp, watch),
+                        () -> failovers.hold(context.key(), servers, hungUp));
+    }
+
+    private void electOnLostNodes(Observation observation, FailoverPort failovers) {
+        SortedMap<NodeName, Duration> lost = new TreeMap<>();
+        nodes.findings()
+                .forEach(finding -> finding.suspicion().pods().forEach(pod -> lost.put(pod.name(), finding.silence())));
+        lost.keySet().removeIf(name -> observation.report(name) instanceof Reachable);
+        lost.forEach((name, silence) -> Observations.recordedId(observation.kubernetes(), name)
+                .flatMap(id ->
+                        NodeLossElection.of(Suspect.of(name, id, observation), observation, lost.keySet(), silence))
+                .filter(failover -> !isPending(failover.key()))
+                .ifPresent(failover -> note(
+                        failover,
+                        failovers.elect(context.target(failover.node()), failover),
+                        "Kubernetes node of primary is lost, issued FAILOVER FORCE on replica")));
     }
 
     private void elect(PodView ended, Suspect primary, FailoverPort failovers) {

@@ -8,11 +8,14 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
 import com.gomomento.valkey.operator.core.port.FailoverPort.HangUp;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The failover port for standalone servers, which hold no elections. It only probes ports; the planner promotes on the kubelet's report. */
@@ -35,5 +38,24 @@ record NoElections(FailoverPort port) implements FailoverPort {
     @Override
     public ActionResult elect(ValkeyPort.Target replica, ValkeyAction.Failover takeover) {
         return new ActionResult.Rejected("standalone servers hold no elections");
+    }
+
+    @Override
+    public Optional<SilencePort> silences() {
+        return port.silences().map(OnlySilences::new);
+    }
+
+    /** Reports a primary that falls silent, and does nothing when one closes its connection. */
+    private record OnlySilences(SilencePort port) implements SilencePort {
+        @Override
+        public void hold(
+                ClusterKey cluster, List<ValkeyPort.Target> servers, Function<NodeName, HangUp> hungUp, Watch watch) {
+            port.hold(cluster, servers, _ -> Optional::empty, watch);
+        }
+
+        @Override
+        public void knock(List<ValkeyPort.Target> servers, Consumer<Boolean> answered) {
+            port.knock(servers, answered);
+        }
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
@@ -29,5 +30,12 @@ public final class Observations {
     public static Optional<NodeId> recordedId(KubernetesView view, NodeName member) {
         return Optional.ofNullable(view.records().get(member))
                 .flatMap(record -> record.status().nodeId());
+    }
+
+    /** True if the status of a member's ValkeyNode calls it a primary. */
+    public static boolean isRecordedPrimary(KubernetesView view, NodeName member) {
+        return Optional.ofNullable(view.records().get(member))
+                .flatMap(record -> record.status().role())
+                .equals(Optional.of(Role.PRIMARY));
     }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
  *   <li>surplus members, and members without a copy
  *   <li>clusters that own no slots yet
  *   <li>members that most primaries can't reach
+ *   <li>primaries that are lost with their Kubernetes node, although their pods are still Ready
  * </ol>
  *
  * <p>A partition ends no disruption. It excuses only a replica that had got in sync with its primary before it was cut off from it.
@@ -44,6 +45,8 @@ public final class BlastRadius extends Invariant {
 
     /** The last disruption, by UID of the cluster and then by operator. */
     private final Map<String, Map<String, Disruption>> last = new TreeMap<>();
+
+    private final NodeLosses nodeLosses;
 
     private String operator = "";
 
@@ -71,6 +74,7 @@ public final class BlastRadius extends Invariant {
     /** Checks the world that {@code truth} shows. */
     public BlastRadius(Truth truth) {
         super("S12 Blast radius", truth);
+        this.nodeLosses = new NodeLosses(truth);
     }
 
     @Override
@@ -83,6 +87,7 @@ public final class BlastRadius extends Invariant {
      */
     @Override
     public void moment() {
+        nodeLosses.look();
         last.forEach((clusterUid, disruptions) -> disruptions
                 .values()
                 .removeIf(disruption -> truth().cluster(clusterUid)
@@ -113,6 +118,7 @@ public final class BlastRadius extends Invariant {
                 .filter(process -> before.pod().state().ready()
                         && process.server().awakeFor(UNSEEN_MILLIS)
                         && !truth().cutOff(process)
+                        && !nodeLosses.isLost(process, before)
                         && !makesRoom(process))
                 .ifPresent(process -> disrupt(
                         process, Optional.empty(), "deletes pod " + before.key().name()));

@@ -19,6 +19,8 @@ import java.util.function.Predicate;
  *       may return to the old owner.
  *   <li>The process is cut off from most others, and one that is not serves the slots.
  *   <li>The process hung for 25 s, or was silent that long and its pod is not Ready. A replica has a copy.
+ *   <li>With {@code onNodeLoss: Fast}: a replica with a copy has not reached the process a moment ago, and its pod is not Ready or its
+ *       kubelet is out of reach.
  * </ol>
  */
 public final class ReplacementFirst extends Invariant {
@@ -48,6 +50,7 @@ public final class ReplacementFirst extends Invariant {
     /** When each process was frozen. */
     private final Map<NodeId, Absence> standstills = new TreeMap<>();
 
+    private final NodeLosses nodeLosses;
     private long nextMillis;
 
     private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
@@ -55,6 +58,7 @@ public final class ReplacementFirst extends Invariant {
     /** Checks the world that {@code truth} shows. */
     public ReplacementFirst(Truth truth) {
         super("S4 Replacement first", truth);
+        this.nodeLosses = new NodeLosses(truth);
     }
 
     void allowFor(SyncedWrites volumes) {
@@ -66,6 +70,7 @@ public final class ReplacementFirst extends Invariant {
         long now = truth().timeline().nowMillis();
         if (now >= nextMillis) {
             nextMillis = now + EVERY_MILLIS;
+            nodeLosses.look();
             for (Roster.Instance process : truth().roster().all()) {
                 boolean cutOff = process.exists() && truth().network().isCut() && truth().cutOff(process);
                 if (cutOff) {
@@ -125,7 +130,8 @@ public final class ReplacementFirst extends Invariant {
                 if (other.clusterUid().equals(process.clusterUid()) && (later || serves)) {
                     left = left.minus(Truth.ownSlots(other.server()));
                 }
-                if (givenUp && holdsCopyOf(process, other.server())) {
+                if ((givenUp || nodeLosses.isLost(process, before, other.server()))
+                        && holdsCopyOf(process, other.server())) {
                     left = SlotSet.EMPTY;
                 }
             }

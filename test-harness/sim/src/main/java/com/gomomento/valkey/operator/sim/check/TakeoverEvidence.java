@@ -10,14 +10,22 @@ import java.util.Optional;
  * just ended or been replaced, the engine refuses.
  *
  * <p>A takeover without the primary's consent is allowed only if the primary has ended, is frozen or has lost its pod.
- * A majority may also elect a replica if a partition has reset all its connections to the primary, which then looks dead to each voter.
+ * A majority may also elect a replica if a partition has reset all its connections to the primary, which then looks dead to each voter,
+ * or if {@link NodeLosses} calls the primary lost.
  * No other replica of this primary may have more data.
  */
 public final class TakeoverEvidence extends Invariant {
+    private final NodeLosses nodeLosses;
 
     /** Checks the world that {@code truth} shows. */
     public TakeoverEvidence(Truth truth) {
         super("S5 Failover", truth);
+        this.nodeLosses = new NodeLosses(truth);
+    }
+
+    @Override
+    public void moment() {
+        nodeLosses.look();
     }
 
     @Override
@@ -40,7 +48,7 @@ public final class TakeoverEvidence extends Invariant {
                 boolean dead =
                         primary.isEmpty() || !primary.get().server().answers() || !truth().podStays(primary.get());
                 check(
-                        dead || isOutvoted(primary.get(), server),
+                        dead || isOutvoted(primary.get(), server) || isLostWithNode(primary.get(), server),
                         failover.node() + " is told to take over from a primary that is alive");
                 truth().roster().find(server.id()).ifPresent(taker -> checkBest(taker, failover));
             }
@@ -53,6 +61,15 @@ public final class TakeoverEvidence extends Invariant {
                 && truth().roster()
                         .find(taker.id())
                         .filter(process -> !truth().cutOff(process))
+                        .isPresent();
+    }
+
+    /** A standalone server is promoted only after the pod's deletion. */
+    private boolean isLostWithNode(Roster.Instance primary, Server taker) {
+        return taker.standalone().isEmpty()
+                && truth().api()
+                        .get(primary.pod())
+                        .filter(pod -> nodeLosses.isLost(primary, pod, taker))
                         .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,6 +31,12 @@ public final class ApiServer {
     final Zones zones = new Zones(this);
     final Nodes nodes = new Nodes(zones);
     final Claims claims = new Claims(this);
+    Predicate<String> reachesKubelet = _ -> true;
+
+    /** When a request to the kubelet of each Kubernetes node last began to hang, in ms. */
+    final Map<String, Long> hungRequests = new TreeMap<>();
+
+    private FailoverPolicy failover = FailoverPolicy.DEFAULT;
 
     private final Admission admission = new Admission(this);
 
@@ -78,6 +86,31 @@ public final class ApiServer {
     /** Calls {@code listener} for every change, at the moment it happens and without the delay of a watch. */
     public void listen(Consumer<Change> listener) {
         listeners.add(listener);
+    }
+
+    /** Gives all clusters this {@code spec.failover}. */
+    public void failover(FailoverPolicy policy) {
+        failover = policy;
+    }
+
+    /** Returns the {@code spec.failover} of all clusters. */
+    public FailoverPolicy failover() {
+        return failover;
+    }
+
+    /** Lets every request to a kubelet hang from now on. The kubelets still reach the API server. */
+    public void loseAllKubelets() {
+        reachesKubelet = _ -> false;
+    }
+
+    /** True if a request to the kubelet of this pod has hung in the last {@code millis}. */
+    public boolean missedKubeletOf(Stored pod, long millis) {
+        return pod.pod()
+                .state()
+                .machine()
+                .map(hungRequests::get)
+                .filter(at -> timeline.nowMillis() - at <= millis)
+                .isPresent();
     }
 
     /** Adds ValkeyBackups and movers to the kinds. Call it before an operator starts. */

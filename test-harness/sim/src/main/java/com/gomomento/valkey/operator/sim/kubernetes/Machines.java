@@ -60,6 +60,7 @@ public final class Machines {
             addMachine();
         }
         api.listen(this::heard);
+        api.reachesKubelet = up::contains;
     }
 
     /** Adds volumes and the pods that read them, and lets operators see the Nodes. Call it before an operator starts. */

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.declare.Quantity;
 import com.gomomento.valkey.operator.core.declare.References;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -21,6 +22,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
@@ -55,6 +57,8 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final ApiClient client;
     private final Nodes nodes;
     private final Admission admission;
+    private final KubeletPort kubelets;
+    private final FailoverPolicy failover;
     private final SimBackupPort backups;
     private final SimVolumePort volumes;
     private final Optional<SimObjectPort> objects;
@@ -74,6 +78,9 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.dice = dice;
         this.nodes = api.nodes;
         this.admission = api.admission();
+        this.failover = api.failover();
+        // A draw from the port's dice would turn each kept seed into another world.
+        this.kubelets = new SimKubeletPort(api, timeline, new Dice(timeline.nowMillis()), weather, life);
         this.client = new ApiClient(api, timeline, dice.split(), weather, life, writes);
         this.runner = new ActionRunner(client, mirror);
         this.backups = new SimBackupPort(client, mirror);
@@ -168,6 +175,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
+    public Optional<KubeletPort> kubelets() {
+        return Optional.of(kubelets);
+    }
+
+    @Override
     public Optional<ObjectPort> objects() {
         return objects.map(ObjectPort.class::cast);
     }
@@ -214,6 +226,9 @@ public final class SimKubernetesPort implements KubernetesPort {
         }
         ClusterDeclaration declaration =
                 shared.map(changes -> changes.declaration(cluster)).orElseGet(() -> declaration(key, cluster));
+        if (!failover.equals(FailoverPolicy.DEFAULT)) {
+            declaration = declaration.withDetails(declaration.details().withFailover(failover));
+        }
         if (mirror.hasListed(Kind.BACKUP)) {
             view = view.withBackups(backups.view(declaration));
         }

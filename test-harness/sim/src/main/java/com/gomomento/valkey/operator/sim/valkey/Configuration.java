@@ -39,6 +39,7 @@ final class Configuration {
             Map.entry("crash-log-enabled", Pattern.compile("yes|no")),
             Map.entry("use-exit-on-panic", Pattern.compile("yes|no")),
             Map.entry("rdbcompression", Pattern.compile("yes|no")),
+            Map.entry(ServerConfig.PING_PERIOD, Pattern.compile("\\d{1,9}")),
             Map.entry(COPY_DELAY, Pattern.compile("\\d{1,9}")),
             Map.entry(HOSTNAME, Pattern.compile("[-.a-z0-9]+")),
             Map.entry("cluster-announce-client-port", Pattern.compile("\\d{1,5}")),

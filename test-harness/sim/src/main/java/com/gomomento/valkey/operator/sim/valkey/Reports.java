@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -44,10 +45,11 @@ final class Reports {
                 server.migrations().told(),
                 server.memory().use(server.data().size() * network.bytesPerKey()),
                 told,
-                load());
+                load(told.containsKey(ServerConfig.PING_PERIOD)
+                        || server.standalone().isPresent()));
     }
 
-    private NodeReport.Load load() {
+    private NodeReport.Load load(boolean knowsPingPeriod) {
         NodeReport.Load load = server.memory().load();
         return new NodeReport.Load(
                 load.changes(),
@@ -56,7 +58,15 @@ final class Reports {
                 load.fork(),
                 load.details()
                         .withAppendOnlyFile(server.persistence().map(Persistence::report))
-                        .withModules(Optional.of(server.modules())));
+                        .withModules(Optional.of(server.modules()))
+                        .withPingOverdueSeconds(
+                                knowsPingPeriod && server.replication().up() ? overdueSeconds() : 0));
+    }
+
+    /** The last ping came half a second before the silence, on average. */
+    private long overdueSeconds() {
+        long period = Long.parseLong(server.directives().getOrDefault(ServerConfig.PING_PERIOD, "10"));
+        return Math.max(0, (server.replication().dataAgeMillis() + 500) / 1000 - period);
     }
 
     SlotSizes slotSizes() {

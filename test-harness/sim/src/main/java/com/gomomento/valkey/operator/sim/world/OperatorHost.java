@@ -87,6 +87,7 @@ final class OperatorHost {
         ReconcileLoop loop =
                 new ReconcileLoop(kubernetes, valkey, hooks.journal(), api.zoneSpread(), program.planning());
         operator = Optional.of(new SimOperator(timeline, life, loop, lateMillis));
+        loop.watchNodes(operator.orElseThrow()::wake);
         mirror = Optional.of(fresh);
         if (api.sharedChanges().isPresent()) {
             follow(new RolloutLoop(kubernetes, hooks.journal(), operator.orElseThrow()::wake), life);

@@ -7,20 +7,25 @@ import com.gomomento.valkey.operator.core.observe.Listening;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.valkey.Partition;
+import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The connections that one operator holds to primaries, and what their ports say. */
-final class SimFailoverPort implements FailoverPort {
+final class SimFailoverPort implements FailoverPort, SilencePort {
     private static final long SILENCE_MILLIS = 200;
 
     private final SimValkeyPort valkey;
@@ -30,7 +35,7 @@ final class SimFailoverPort implements FailoverPort {
     private final CommandWeather weather;
     private final SortedMap<ClusterKey, Held> held = new TreeMap<>();
 
-    private record Held(List<Target> servers, Function<NodeName, HangUp> hungUp) {}
+    private record Held(List<Target> servers, Function<NodeName, HangUp> hungUp, Optional<Watch> watch) {}
 
     SimFailoverPort(SimValkeyPort valkey, ValkeyNetwork network, Timeline timeline, Life life, CommandWeather weather) {
         this.valkey = valkey;
@@ -39,11 +44,67 @@ final class SimFailoverPort implements FailoverPort {
         this.life = life;
         this.weather = weather;
         network.ports().onHangUp(this::hungUp);
+        timeline.after(REPORTED_AFTER.toMillis(), () -> watch(Set.of()));
     }
 
     @Override
     public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp) {
-        held.put(cluster, new Held(servers, hungUp));
+        held.put(cluster, new Held(servers, hungUp, Optional.empty()));
+    }
+
+    @Override
+    public Optional<SilencePort> silences() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public void hold(ClusterKey cluster, List<Target> servers, Function<NodeName, HangUp> hungUp, Watch watch) {
+        held.put(cluster, new Held(servers, hungUp, Optional.of(watch)));
+    }
+
+    /** Each second, reports the connections that were silent a second ago, too. */
+    private void watch(Set<String> silentBefore) {
+        if (life.ended()) {
+            return;
+        }
+        Set<String> silent = new HashSet<>();
+        for (Held cluster : held.values()) {
+            cluster.watch()
+                    .ifPresent(watch -> cluster.servers().stream()
+                            .filter(server -> isSilent(server.ip(), watch.pings()))
+                            .forEach(server -> {
+                                silent.add(server.ip());
+                                if (silentBefore.contains(server.ip())) {
+                                    watch.silent().accept(server.name());
+                                }
+                            }));
+        }
+        timeline.after(REPORTED_AFTER.toMillis(), () -> watch(silent));
+    }
+
+    private boolean isSilent(String ip, boolean pings) {
+        boolean hangs = weather.obstacle(ip).equals(Optional.of(Partition.Effect.STALL))
+                || network.at(ip).filter(Server::isFrozen).isPresent();
+        return !answersKnock(ip) || (pings && hangs);
+    }
+
+    /** A server with a full backlog counts as one that answers, as a standalone one does on its closed bus port. */
+    private boolean answersKnock(String ip) {
+        return weather.obstacle(ip)
+                .filter(effect -> effect != Partition.Effect.STALL)
+                .map(effect -> effect == Partition.Effect.RESET)
+                .orElseGet(() ->
+                        network.at(ip).isPresent() || network.ports().of(ip).refused());
+    }
+
+    @Override
+    public void knock(List<Target> servers, Consumer<Boolean> answered) {
+        boolean any = servers.stream().anyMatch(server -> answersKnock(server.ip()));
+        timeline.after(any ? 1 : KNOCK.toMillis(), () -> {
+            if (!life.ended()) {
+                answered.accept(any);
+            }
+        });
     }
 
     private void hungUp(String ip) {

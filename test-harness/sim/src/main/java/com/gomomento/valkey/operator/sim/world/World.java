@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ConfigDetails;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
@@ -38,6 +39,9 @@ final class World {
     private static final long TICK_MILLIS = 250;
     private static final long CALM_WRITES = 100;
     private static final int ZONES = 3;
+
+    /** The clusters of one world in so many have {@code onNodeLoss: WaitForKubernetes}. */
+    private static final int PATIENT_EVERY = 11;
 
     private final Scenario scenario;
     private final Program program;
@@ -76,6 +80,9 @@ final class World {
                 .filter(probe -> probe.kind() == Probe.Kind.SECOND_AT_WRITE)
                 .isPresent();
         api.resizing(scenario.memory().resizing());
+        if (scenario.seed() % PATIENT_EVERY == PATIENT_EVERY - 1) {
+            api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
+        }
         if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
             api.leaveRoomForOnePod();
         }

@@ -1,0 +1,54 @@
+package com.gomomento.valkey.operator.core.model;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * {@code spec.failover}: how soon a primary that has fallen silent is given up.
+ *
+ * @param silenceSeconds how long a Kubernetes node must be silent, from 2 to 30; empty for the defaults
+ */
+public record FailoverPolicy(OnNodeLoss onNodeLoss, Optional<Integer> silenceSeconds) {
+    /** The policy of a cluster without {@code spec.failover}. */
+    public static final FailoverPolicy DEFAULT = new FailoverPolicy(OnNodeLoss.FAST, Optional.empty());
+
+    /** A replica counts whole seconds, so it can confirm no shorter silence. */
+    private static final int LEAST_SECONDS = 2;
+
+    /** Kubernetes itself notices a lost Kubernetes node soon after this time. */
+    private static final int MOST_SECONDS = 30;
+
+    /** A takeover costs the old primary its pod, and nobody votes on it. */
+    private static final int TAKEOVER_SECONDS = 4;
+
+    /** Refuses a silence outside of the limits. */
+    public FailoverPolicy {
+        silenceSeconds.ifPresent(seconds -> Check.that(
+                seconds >= LEAST_SECONDS && seconds <= MOST_SECONDS,
+                "spec.failover.silenceSeconds is " + seconds + ", allowed is " + LEAST_SECONDS + " to "
+                        + MOST_SECONDS));
+    }
+
+    /** True if the operator acts on its own evidence. */
+    public boolean isFast() {
+        return onNodeLoss == OnNodeLoss.FAST;
+    }
+
+    /** Returns the silence after which the other primaries are asked to elect a replica. */
+    public Duration beforeElection() {
+        return Duration.ofSeconds(silenceSeconds.orElse(LEAST_SECONDS));
+    }
+
+    /** Returns the silence after which a replica takes over if no election is possible. */
+    public Duration beforeTakeover() {
+        return Duration.ofSeconds(silenceSeconds.orElse(TAKEOVER_SECONDS));
+    }
+
+    /** Who finds out that the Kubernetes node of a primary is lost. */
+    public enum OnNodeLoss {
+        /** The operator does, within seconds. */
+        FAST,
+        /** The other primaries do, or else Kubernetes. */
+        WAIT_FOR_KUBERNETES
+    }
+}

@@ -1,0 +1,18 @@
+package com.gomomento.valkey.operator.core.port;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import java.util.function.Consumer;
+
+/** Finds out whether the API server reaches a Kubernetes node. That evidence does not pass through the operator's own network. */
+@FunctionalInterface
+public interface KubeletPort {
+    /**
+     * Asks for a byte of a pod's log, which the API server fetches from the pod's kubelet. Returns at once. The request must not wait
+     * behind other calls, because the core takes a second without a result for silence.
+     *
+     * @param answered is called once, on any thread, and not from within this call: with true if the kubelet has answered, and with false
+     *     after an error or a time limit of several seconds
+     */
+    void ask(ClusterKey cluster, NodeName pod, Consumer<Boolean> answered);
+}

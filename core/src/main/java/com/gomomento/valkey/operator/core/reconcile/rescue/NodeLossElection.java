@@ -1,0 +1,85 @@
+package com.gomomento.valkey.operator.core.reconcile.rescue;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction.Failover;
+import com.gomomento.valkey.operator.core.reconcile.step.Observations;
+import com.gomomento.valkey.operator.core.rescue.Suspect;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/** Names the replica that stands for election after an inquiry has found its primary's Kubernetes node lost. */
+final class NodeLossElection {
+
+    private NodeLossElection() {}
+
+    /**
+     * Returns the order for the replica with the most data. It is empty unless all of this holds:
+     *
+     * <ol>
+     *   <li>Each replica answers, apart from those on lost Kubernetes nodes, and misses the primary.
+     *   <li>The chosen replica was in sync when the silence began.
+     *   <li>Most primaries answer the operator, and that replica has a link to them.
+     * </ol>
+     *
+     * @param lost the members on lost Kubernetes nodes
+     */
+    static Optional<Failover> of(Suspect primary, Observation seen, Set<NodeName> lost, Duration silence) {
+        SortedMap<NodeName, Reachable> siblings = Observations.answering(seen.reports());
+        siblings.keySet().retainAll(primary.siblings());
+        boolean allHeard =
+                primary.siblings().stream().allMatch(name -> siblings.containsKey(name) || lost.contains(name));
+        if (!allHeard
+                || siblings.values().stream()
+                        .anyMatch(sibling -> !sibling.self().slots().isEmpty())) {
+            return Optional.empty();
+        }
+        siblings.values().removeIf(sibling -> !sibling.self().primary().equals(Optional.of(primary.id())));
+        if (!siblings.values().stream().allMatch(replica -> Guards.misses(replica, primary.id()))) {
+            return Optional.empty();
+        }
+        Set<NodeId> gone = lost.stream()
+                .flatMap(name -> Observations.recordedId(seen.kubernetes(), name).stream())
+                .collect(Collectors.toSet());
+        // Of equal replicas, all operators choose the first by name.
+        return siblings.entrySet().stream()
+                .filter(replica -> replica.getValue()
+                        .replication()
+                        .filter(NodeReport.ReplicaLink::copied)
+                        .isPresent())
+                .max(Comparator.comparing((Map.Entry<NodeName, Reachable> replica) ->
+                                replica.getValue().offset())
+                        .thenComparing(
+                                Map.Entry.<NodeName, Reachable>comparingByKey().reversed()))
+                .filter(heir -> Guards.wasInSync(heir.getValue(), silence)
+                        && hasVoters(heir.getValue(), primary)
+                        && !knowsUnaskedReplica(heir.getValue(), primary, gone))
+                .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.TAKEOVER));
+    }
+
+    private static boolean hasVoters(Reachable heir, Suspect primary) {
+        List<MemberBelief> voters = heir.view().voters();
+        long reached = voters.stream()
+                .filter(voter -> primary.members().containsKey(voter.id()) && !Guards.dead(heir, voter.id()))
+                .count();
+        return voters.stream().anyMatch(voter -> voter.id().equals(primary.id())) && 2 * reached > voters.size();
+    }
+
+    /** A replica whose pod is being deleted is not asked, and may have more data. */
+    private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary, Set<NodeId> gone) {
+        return heir.view().all().stream()
+                .filter(line -> line.primary().equals(Optional.of(primary.id())) && !Guards.dead(heir, line.id()))
+                .anyMatch(line -> !primary.members().containsKey(line.id()) && !gone.contains(line.id()));
+    }
+}

@@ -1,0 +1,94 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.Plans.actions;
+import static com.gomomento.valkey.operator.core.plan.Plans.only;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** An inquiry has found a Kubernetes node lost, while Kubernetes calls its pods Ready and the other servers believe in their links. */
+class NodeLossTest {
+
+    private static SceneNode lose(SceneNode node) {
+        node.answers = false;
+        node.details = node.details.withNodeSilence(Duration.ofSeconds(4));
+        node.mates().forEach(mate -> mate.pingOverdueSeconds = 3);
+        return node;
+    }
+
+    private static void assertNobodyIsGivenUp(Scene scene) {
+        assertThat(scene.plan().actions())
+                .noneMatch(action ->
+                        action instanceof KubernetesAction.DeletePod || action instanceof ValkeyAction.Failover);
+    }
+
+    @Test
+    void thePodIsDeletedFirstAndThenTheReplicaTakesOver() {
+        Scene scene = Scene.active(2, 1);
+        SceneNode lost = lose(scene.node(0, 0));
+
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
+        assertThat(actions(scene.plan(), ValkeyAction.Failover.class)).isEmpty();
+
+        lost.terminating = true;
+        ValkeyAction.Failover takeover = only(scene.plan(), ValkeyAction.Failover.class);
+        assertThat(takeover.node()).isEqualTo(scene.node(0, 1).name);
+        assertThat(Guards.check(takeover, (Reachable) scene.node(0, 1).report()))
+                .isEqualTo(new Guards.Go());
+
+        scene.node(0, 1).pingOverdueSeconds = 0;
+        assertThat(Guards.check(takeover, (Reachable) scene.node(0, 1).report()))
+                .isInstanceOf(Guards.No.class);
+        assertNobodyIsGivenUp(scene);
+    }
+
+    @Test
+    void oneReplicaThatHearsFromThePrimaryPreventsIt() {
+        Scene scene = Scene.active(1, 2);
+        lose(scene.node(0, 0));
+        scene.node(0, 2).pingOverdueSeconds = 0;
+
+        assertNobodyIsGivenUp(scene);
+    }
+
+    @Test
+    void aReplicaThatFellBehindBeforeTheSilenceIsNoHeir() {
+        Scene scene = Scene.active(1, 1);
+        lose(scene.node(0, 0));
+        scene.node(0, 1).pingOverdueSeconds = 8;
+        assertNobodyIsGivenUp(scene);
+
+        scene.node(0, 1).linkUp = false;
+        scene.node(0, 1).downSeconds = 8;
+        assertNobodyIsGivenUp(scene);
+    }
+
+    @Test
+    void aSilentReplicaIsWaitedForUnlessItIsOnTheLostNode() {
+        Scene scene = Scene.active(1, 2);
+        SceneNode lost = lose(scene.node(0, 0));
+        scene.node(0, 2).answers = false;
+        assertNobodyIsGivenUp(scene);
+
+        lose(scene.node(0, 2));
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
+        lost.terminating = true;
+        assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+    }
+
+    @Test
+    void podsAreDeletedOnlyIfTooFewPrimariesAreLeftToVote() {
+        Scene scene = Scene.active(3, 1);
+        lose(scene.node(0, 0));
+        assertNobodyIsGivenUp(scene);
+
+        lose(scene.node(1, 0));
+        assertThat(actions(scene.plan(), KubernetesAction.DeletePod.class))
+                .extracting(KubernetesAction.DeletePod::name)
+                .containsExactly(scene.node(0, 0).name, scene.node(1, 0).name);
+    }
+}

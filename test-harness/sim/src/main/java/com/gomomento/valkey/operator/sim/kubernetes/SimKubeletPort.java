@@ -1,0 +1,35 @@
+package com.gomomento.valkey.operator.sim.kubernetes;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.port.KubeletPort;
+import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.Life;
+import com.gomomento.valkey.operator.sim.Timeline;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One operator's requests for a pod's log. They hang while the pod's kubelet is dead or cut off, and while the API server loses them. */
+record SimKubeletPort(ApiServer api, Timeline timeline, Dice dice, ApiWeather weather, Life life)
+        implements KubeletPort {
+    private static final long PATIENCE_MILLIS = 5_000;
+
+    @Override
+    public void ask(ClusterKey cluster, NodeName pod, Consumer<Boolean> answered) {
+        Optional<String> machine = api.get(ObjectKey.pod(cluster, pod))
+                .flatMap(there -> there.pod().state().machine());
+        ApiWeather.Fate fate = weather.next(dice, false);
+        boolean sent = fate == ApiWeather.Fate.FINE && machine.isPresent();
+        boolean hangs = fate == ApiWeather.Fate.LOST_BEFORE
+                || fate == ApiWeather.Fate.LOST_AFTER
+                || (sent && !api.reachesKubelet.test(machine.orElseThrow()));
+        if (hangs) {
+            machine.ifPresent(name -> api.hungRequests.put(name, timeline.nowMillis()));
+        }
+        timeline.after(hangs ? PATIENCE_MILLIS : 2 * weather.latencyMillis(dice), () -> {
+            if (!life.ended()) {
+                answered.accept(sent && !hangs);
+            }
+        });
+    }
+}

@@ -1,0 +1,174 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.sim.kubernetes.Machines;
+import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One fault at the Kubernetes node of a primary. 0 shards stand for a standalone cluster, and all times are virtual. */
+class NodeLossesTest {
+    private static final long FAULT_AT = 30_000;
+    private static final long OVER_AT = 55_000;
+
+    /** A world of this seed has {@code onNodeLoss: WaitForKubernetes}. */
+    private static final long PATIENT = 10;
+
+    /** A world with the primary that the fault is about, and its replica. */
+    private record Stage(World world, Machines.Container primary, Machines.Container replica) {
+        Server server(Machines.Container container) {
+            return world.network().at(container.ip()).orElseThrow();
+        }
+
+        void cutOperatorOff() {
+            world.machines()
+                    .on(primary.machine())
+                    .forEach(container -> world.operators()
+                            .forEach(operator -> operator.commandWeather().cutOff(container.ip())));
+        }
+
+        void until(long millis, Runnable end) {
+            world.timeline().after(millis, end);
+        }
+    }
+
+    /** Returns after how many ms the replica has taken over; empty if it has not before the faults end. */
+    private static OptionalLong promotion(long seed, int shards, Consumer<Stage> fault) {
+        Reach reach = shards == 0 ? Reach.STANDALONE : Reach.DEFAULT;
+        Scenario.ClusterPlan cluster =
+                new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), "9.1.2", Math.max(1, shards), 1, reach);
+        World world = new World(new Scenario(seed, 1, 3, List.of(cluster), List.of(), OVER_AT), false);
+        List<Long> promoted = new ArrayList<>();
+        world.timeline().after(FAULT_AT, () -> {
+            Stage stage = stage(world);
+            Server replica = stage.server(stage.replica());
+            world.invariants().faultAhead();
+            fault.accept(stage);
+            for (long millis = 0; millis < OVER_AT - FAULT_AT; millis += 100) {
+                long at = millis;
+                world.timeline().after(at, () -> {
+                    if (!replica.ownSlots().isEmpty()) {
+                        promoted.add(at);
+                    }
+                });
+            }
+        });
+        assertThat(Course.run(world).violation()).isEmpty();
+        return promoted.stream().mapToLong(Long::longValue).min();
+    }
+
+    private static Stage stage(World world) {
+        List<Machines.Container> all = world.machines().containers();
+        Function<Machines.Container, Server> server =
+                container -> world.network().at(container.ip()).orElseThrow();
+        return all.stream()
+                .flatMap(primary -> all.stream()
+                        .filter(replica -> server.apply(replica).inSyncWith(server.apply(primary))
+                                && !replica.machine().equals(primary.machine()))
+                        .map(replica -> new Stage(world, primary, replica)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void kill(Stage stage) {
+        stage.world().machines().killMachine(stage.primary().machine());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 4000, 5800", "1, 4000, 5800", "2, 4000, 5800", "3, 2000, 4000"})
+    void aDeadNodeCostsSeconds(int shards, long least, long most) {
+        assertThat(promotion(1, shards, NodeLossesTest::kill).orElseThrow()).isBetween(least, most);
+    }
+
+    @Test
+    void aClusterThatWaitsForKubernetesHasNoFastPath() {
+        assertThat(promotion(PATIENT, 3, NodeLossesTest::kill).orElseThrow()).isGreaterThan(5_000);
+        assertThat(promotion(PATIENT, 0, stage -> stage.world().network().freeze(stage.server(stage.primary()))))
+                .isEmpty();
+    }
+
+    @Test
+    void anOperatorThatWasLostWithTheNodeNeedsNoLongerAfterItsStart() {
+        assertThat(promotion(1, 0, stage -> {
+                            stage.world().operators().getFirst().crash(15_000);
+                            stage.world().machines().cutPower(stage.primary().machine());
+                            stage.until(
+                                    OVER_AT - FAULT_AT,
+                                    () -> stage.world()
+                                            .machines()
+                                            .reconnect(stage.primary().machine()));
+                        })
+                        .orElseThrow())
+                .isBetween(15_000L, 21_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aPrimaryThatHangsIsGivenUpOnceItsKubeletMissesIt(int shards) {
+        assertThat(promotion(1, shards, stage -> stage.world().network().freeze(stage.server(stage.primary())))
+                        .orElseThrow())
+                .isBetween(6_000L, 14_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void aStallOfFourSecondsCausesNoFailover(int shards) {
+        assertThat(promotion(1, shards, stage -> {
+                    Server primary = stage.server(stage.primary());
+                    stage.world().network().freeze(primary);
+                    stage.until(4_000, () -> stage.world().network().thaw(primary));
+                }))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void anOperatorThatIsCutOffCausesNoFailoverEvenIfTheKubeletIsDown(int shards) {
+        assertThat(promotion(1, shards, stage -> {
+                    stage.cutOperatorOff();
+                    stage.world().machines().cutKubeletOff(stage.primary().machine(), false);
+                    stage.until(
+                            8_000,
+                            () -> stage.world()
+                                    .machines()
+                                    .reconnect(stage.primary().machine()));
+                }))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void anOperatorAndAReplicaThatAreCutOffCauseNoFailover(int shards) {
+        assertThat(promotion(1, shards, NodeLossesTest::cutOffWithReplica)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void norDoTheyIfTheApiServerReachesNoKubelet(int shards) {
+        assertThat(promotion(1, shards, stage -> {
+                    stage.world().api().loseAllKubelets();
+                    cutOffWithReplica(stage);
+                }))
+                .isEmpty();
+    }
+
+    private static void cutOffWithReplica(Stage stage) {
+        stage.cutOperatorOff();
+        stage.world().network().cut(stage.primary().ip(), stage.replica().ip());
+        stage.until(
+                OVER_AT - FAULT_AT,
+                () -> stage.world()
+                        .network()
+                        .mend(stage.primary().ip(), stage.replica().ip()));
+    }
+}

@@ -43,8 +43,10 @@ public final class Ports {
 
     /** A process has ended on a living Kubernetes node. Its ports refuse for {@code sandboxMillis}, and are silent afterwards. */
     public void close(String ip, long sandboxMillis) {
-        sandboxUntil.put(ip, network.now() + sandboxMillis);
-        hangUp(ip);
+        if (!network.isSilenced(ip)) {
+            sandboxUntil.put(ip, network.now() + sandboxMillis);
+            hangUp(ip);
+        }
     }
 
     /** Lets a firewall refuse new connections to an address, or no longer. */

@@ -39,6 +39,7 @@ public final class ValkeyNetwork {
     private final Ports ports = new Ports(this);
     private final BeliefPool beliefs = new BeliefPool();
     private final Map<String, Server> byIp = new LinkedHashMap<>();
+    private final Map<String, Server> silenced = new HashMap<>();
     private final Map<String, Set<String>> cuts = new HashMap<>();
     private Optional<Partition> partition = Optional.empty();
     private List<Server> running = List.of();
@@ -65,6 +66,7 @@ public final class ValkeyNetwork {
         Check.notBlank("ip", ip);
         Check.atLeast("node timeout in ms", 1, nodeTimeoutMillis);
         Check.that(!byIp.containsKey(ip), "address " + ip + " is in use");
+        Optional.ofNullable(silenced.remove(ip)).ifPresent(dead -> running.forEach(other -> disconnect(other, dead)));
         Server server = new Server(this, newId(), ip, hostname, version, nodeTimeoutMillis);
         byIp.put(ip, server);
         running = List.copyOf(byIp.values());
@@ -109,7 +111,19 @@ public final class ValkeyNetwork {
         running = List.copyOf(byIp.values());
         server.end();
         ports.accept(server.ip());
-        running.forEach(other -> disconnect(other, server));
+        if (!isSilenced(server.ip())) {
+            running.forEach(other -> disconnect(other, server));
+        }
+    }
+
+    /** Lets the coming end of the process at this address close no connection, as when its Kubernetes node loses its power. */
+    public void silence(String ip) {
+        at(ip).ifPresent(server -> silenced.put(ip, server));
+    }
+
+    /** True if nothing answers at an address, not even to refuse a connection. That lasts until another process gets the address. */
+    public boolean isSilenced(String ip) {
+        return silenced.containsKey(ip);
     }
 
     private static void disconnect(Server server, Server from) {

@@ -174,6 +174,12 @@ final class Faults {
         String machine = dice.pick(world.machines().up());
         tell(kind + " " + machine);
         if (kind == Happening.Kind.KILL_MACHINE) {
+            if (dice.chance(500)) {
+                tell("no connection is closed");
+                world.machines()
+                        .on(machine)
+                        .forEach(container -> world.network().silence(container.ip()));
+            }
             world.machines().killMachine(machine);
             return;
         }

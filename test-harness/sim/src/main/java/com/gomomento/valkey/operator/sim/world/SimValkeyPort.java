@@ -151,7 +151,7 @@ final class SimValkeyPort implements ValkeyPort {
                 && network.ports().of(ip).open()) {
             return new Unreachable(Unreachable.Reason.HUNG, "no answer within 1 s");
         }
-        if (obstacle.isPresent() || weather.loses(dice) || network.ports().isFull(ip)) {
+        if (obstacle.isPresent() || weather.loses(dice) || network.ports().isFull(ip) || network.isSilenced(ip)) {
             return new Unreachable(Unreachable.Reason.TIMEOUT, "no answer within 1 s");
         }
         Optional<Server> server = network.at(ip);

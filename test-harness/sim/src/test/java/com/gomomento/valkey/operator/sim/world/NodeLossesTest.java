@@ -81,6 +81,10 @@ class NodeLossesTest {
     }
 
     private static void kill(Stage stage) {
+        stage.world()
+                .machines()
+                .on(stage.primary().machine())
+                .forEach(container -> stage.world().network().silence(container.ip()));
         stage.world().machines().killMachine(stage.primary().machine());
     }
 

@@ -279,6 +279,7 @@ command_bench() {
         export_server_roots
     elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running
+        if [[ " $* " == *" $LAST_RELEASE "* ]]; then ensure_released_image; fi
         export_facts
     fi
     PYTHONDONTWRITEBYTECODE=1 exec "$ROOT/test-harness/bench/$name" "$@"

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.Journal;
@@ -132,6 +133,18 @@ final class ClusterStep {
     /** Returns the ledger with what the phases before the plan have noted. */
     Ledger ledger() {
         return ledger;
+    }
+
+    /**
+     * True if held connections report each primary that ends or falls silent, and clients depend on nothing else that only a look shows. They
+     * do on a full disk, and on a standalone replica that falls behind.
+     */
+    boolean isWatched() {
+        return nodes.isActive()
+                && standalone.isEmpty()
+                && inForce.details().storage().isEmpty()
+                && spec.filter(known -> known.replicasPerShard() > 0 && !ServerConfig.forbidsElections(known))
+                        .isPresent();
     }
 
     /** See {@link ReconcileLoop#protect}. */

@@ -104,8 +104,11 @@ record Phases(
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {
-            rest.begin(cluster, step.resolution(), observation, outcome.ledger(), step.now());
+            rest.begin(cluster, step.resolution(), observation, outcome.ledger(), step.now(), step.isWatched());
+            Outcome resting = rest.goOn(outcome.ledger(), step.now());
+            return resting.requeueAfter().compareTo(outcome.requeueAfter()) > 0 ? resting : outcome;
         }
+        rest.disturb();
         return outcome;
     }
 

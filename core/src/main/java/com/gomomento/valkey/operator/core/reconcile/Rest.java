@@ -5,6 +5,8 @@ import com.gomomento.valkey.operator.core.access.PasswordHistory;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
@@ -13,8 +15,10 @@ import com.gomomento.valkey.operator.core.reconcile.step.SteadyReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -23,11 +27,21 @@ import java.util.stream.Stream;
  * threads.
  */
 public final class Rest {
+    /** Faults come in groups, so the servers are asked at the usual pace until they have said the same for this long. */
+    private static final Duration CALMING = Duration.ofMinutes(1);
+
+    /** A check of users may be this late. They are then checked every 30 s, and mostly together with a heartbeat. */
+    private static final Duration LATE_CHECK = Duration.ofMillis(15_500);
 
     /** What the last plan has seen when it found nothing to do, and when the next plan is due in any case. */
     record Settled(Present cluster, Resolution resolution, Observation observation, Instant since, Instant until) {}
 
     private Optional<Settled> settled = Optional.empty();
+
+    /** What the servers of a watched cluster said for the last plan, and since when each plan has heard the same. */
+    private record Calm(SortedMap<NodeName, NodeReport> reports, Instant since) {}
+
+    private Optional<Calm> calm = Optional.empty();
 
     /** Creates the rest of a cluster whose next step makes a plan. */
     public Rest() {}
@@ -52,8 +66,27 @@ public final class Rest {
                         .isEmpty();
     }
 
-    /** Begins after a step that {@link #mayFollow}. */
-    void begin(Present cluster, Resolution resolution, Observation observation, Ledger ledger, Instant now) {
+    /** Notes a plan after which the cluster does not rest. */
+    void disturb() {
+        calm = Optional.empty();
+    }
+
+    /**
+     * Begins after a step that {@link #mayFollow}.
+     *
+     * @param watched true if no failover of this cluster waits for a look at its servers
+     */
+    void begin(
+            Present cluster,
+            Resolution resolution,
+            Observation observation,
+            Ledger ledger,
+            Instant now,
+            boolean watched) {
+        Instant since = calm.filter(last -> SteadyReports.holds(last.reports(), observation.reports()))
+                .map(Calm::since)
+                .orElse(now);
+        calm = watched ? Optional.of(new Calm(observation.reports(), since)) : Optional.empty();
         Instant until = cluster.published()
                 .flatMap(status -> status.details().backup())
                 .flatMap(BackupSummary::next)
@@ -92,10 +125,18 @@ public final class Rest {
                         .isPresent();
     }
 
-    /** Returns the outcome of a step without a plan. */
+    /** Returns the outcome of a step after which the cluster rests. */
     ReconcileLoop.Outcome goOn(Ledger ledger, Instant now) {
-        Duration left = Duration.between(now, settled.orElseThrow().until());
-        return new ReconcileLoop.Outcome(ledger, Collections.min(List.of(RestPace.USUAL, left)), false);
+        Instant until = settled.orElseThrow().until();
+        Duration pace = RestPace.USUAL;
+        if (calm.filter(known -> !known.since().plus(CALMING).isAfter(now)).isPresent()) {
+            Instant look = checks(ledger.access())
+                    .map(due -> due.plus(LATE_CHECK))
+                    .min(Comparator.naturalOrder())
+                    .orElse(until);
+            pace = Collections.max(List.of(pace, Duration.between(now, look)));
+        }
+        return new ReconcileLoop.Outcome(ledger, Collections.min(List.of(pace, Duration.between(now, until))), false);
     }
 
     /** Returns the last plan's observation while the rest lasts. A clock that was set back ends the rest, too. */

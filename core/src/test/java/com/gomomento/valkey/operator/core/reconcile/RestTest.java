@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -19,8 +20,11 @@ import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
@@ -71,6 +75,27 @@ class RestTest implements KubernetesPort, ValkeyPort {
         assertThat(looks).hasSize(13);
         assertThat(plans).containsExactly(0L, 30L, 60L);
         assertThat(reads).containsOnly(0L, 30L, 60L);
+    }
+
+    @Test
+    void aWatchedClusterThatStaysTheSameIsAskedOnlyWithItsHeartbeats() {
+        loop.watchNodes(_ -> {});
+        runUntil(120);
+        assertThat(looks).hasSize(15).endsWith(55L, 60L, 90L, 120L);
+
+        scene.node(2, 1).usedBytes += 2 << 20;
+        runUntil(160);
+        assertThat(looks).endsWith(120L, 150L, 155L, 160L);
+    }
+
+    @Test
+    void aClusterThatWaitsForKubernetesIsNotWatched() {
+        scene.failover = new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty());
+        scene.told = Optional.of(scene.plan().status());
+        loop.watchNodes(_ -> {});
+        runUntil(120);
+
+        assertThat(looks).hasSize(25);
     }
 
     @Test
@@ -322,5 +347,15 @@ class RestTest implements KubernetesPort, ValkeyPort {
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         scene.told = Optional.of(status);
         return new ActionResult.AlreadyDone();
+    }
+
+    @Override
+    public Optional<KubeletPort> kubelets() {
+        return Optional.of((_, _, _) -> {});
+    }
+
+    @Override
+    public Optional<FailoverPort> failovers() {
+        return Optional.of(new IdleConnections());
     }
 }

@@ -62,6 +62,11 @@ public final class NodeWatch {
         return policy;
     }
 
+    /** True if silent primaries are reported. */
+    public boolean isActive() {
+        return inquiries.isPresent();
+    }
+
     /** Returns a port that does not wait for servers whose silence an inquiry has just shown. */
     public ValkeyPort sparing(ValkeyPort valkey) {
         return inquiries

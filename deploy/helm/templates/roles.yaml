@@ -42,6 +42,7 @@ rules:
     resources: [valkeybackups/status]
     verbs: [patch]
   # The pod that runs a backup, a restore or an import reports its progress in the last line of its log.
+  # A request for a server's log also shows whether its Kubernetes node is lost.
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]

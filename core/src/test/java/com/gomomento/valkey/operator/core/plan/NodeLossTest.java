@@ -68,16 +68,14 @@ class NodeLossTest {
     }
 
     @Test
-    void aSilentReplicaIsWaitedForUnlessItIsOnTheLostNode() {
+    void aSilentReplicaIsWaitedForAlsoIfItIsOnTheLostNode() {
         Scene scene = Scene.active(1, 2);
-        SceneNode lost = lose(scene.node(0, 0));
+        lose(scene.node(0, 0));
         scene.node(0, 2).answers = false;
         assertNobodyIsGivenUp(scene);
 
         lose(scene.node(0, 2));
-        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
-        lost.terminating = true;
-        assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+        assertNobodyIsGivenUp(scene);
     }
 
     @Test

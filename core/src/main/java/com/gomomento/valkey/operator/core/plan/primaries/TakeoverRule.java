@@ -194,7 +194,7 @@ public final class TakeoverRule implements Rule.Repair {
      */
     private static Optional<Member> siblingBeyondACut(Shard shard, Member replica) {
         return shard.members().stream()
-                .filter(member -> member.silent() && !member.loads() && member.vouchedFor() && !member.isOnLostNode())
+                .filter(member -> member.silent() && !member.loads() && member.vouchedFor())
                 .filter(member -> Guards.dead(
                         replica.answer().orElseThrow(), member.nodeId().orElseThrow()))
                 .findFirst();
@@ -283,7 +283,7 @@ public final class TakeoverRule implements Rule.Repair {
      */
     private static boolean betterMayReturn(Shard shard, Instant noticed, Situation situation) {
         return shard.members().stream()
-                .filter(member -> member.silent() && !member.loads() && !member.isOnLostNode())
+                .filter(member -> member.silent() && !member.loads())
                 .map(situation.missing()::silentSince)
                 .map(since -> since.isAfter(noticed) ? since : noticed)
                 .anyMatch(since -> since.plus(PATIENCE).isAfter(situation.now()));

@@ -39,7 +39,7 @@ public final class UnreachablePrimary {
     }
 
     /**
-     * True if a primary's Kubernetes node is lost, and a replica can take over at once. All replicas elsewhere answer and miss the primary, one
+     * True if a primary's Kubernetes node is lost, and a replica can take over at once. All replicas answer and miss the primary, one
      * of them was in sync until then, and too few primaries are left to vote.
      */
     public static boolean isLostWithNode(Member primary, Situation situation) {
@@ -48,8 +48,7 @@ public final class UnreachablePrimary {
         }
         Duration silence =
                 primary.pod().flatMap(pod -> pod.details().nodeSilence()).orElseThrow();
-        return situation.shardOf(primary).members().stream()
-                        .noneMatch(member -> member.silent() && !member.isOnLostNode())
+        return situation.shardOf(primary).members().stream().noneMatch(member -> member.silent() && !member.is(primary))
                 && followers(primary, situation).stream()
                         .anyMatch(replica -> replica.holdsCopy()
                                 && Guards.wasInSync(replica.answer().orElseThrow(), silence));

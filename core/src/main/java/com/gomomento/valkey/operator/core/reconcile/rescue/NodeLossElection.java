@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -15,9 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 
 /** Names the replica that stands for election after an inquiry has found its primary's Kubernetes node lost. */
 final class NodeLossElection {
@@ -28,18 +25,15 @@ final class NodeLossElection {
      * Returns the order for the replica with the most data. It is empty unless all of this holds:
      *
      * <ol>
-     *   <li>Each replica answers, apart from those on lost Kubernetes nodes, and misses the primary.
+     *   <li>Each replica answers, and misses the primary. A silent replica may have more data.
      *   <li>The chosen replica was in sync when the silence began.
      *   <li>Most primaries answer the operator, and that replica has a link to them.
      * </ol>
-     *
-     * @param lost the members on lost Kubernetes nodes
      */
-    static Optional<Failover> of(Suspect primary, Observation seen, Set<NodeName> lost, Duration silence) {
+    static Optional<Failover> of(Suspect primary, Observation seen, Duration silence) {
         SortedMap<NodeName, Reachable> siblings = Observations.answering(seen.reports());
         siblings.keySet().retainAll(primary.siblings());
-        boolean allHeard =
-                primary.siblings().stream().allMatch(name -> siblings.containsKey(name) || lost.contains(name));
+        boolean allHeard = siblings.keySet().containsAll(primary.siblings());
         if (!allHeard
                 || siblings.values().stream()
                         .anyMatch(sibling -> !sibling.self().slots().isEmpty())) {
@@ -49,9 +43,7 @@ final class NodeLossElection {
         if (!siblings.values().stream().allMatch(replica -> Guards.misses(replica, primary.id()))) {
             return Optional.empty();
         }
-        Set<NodeId> gone = lost.stream()
-                .flatMap(name -> Observations.recordedId(seen.kubernetes(), name).stream())
-                .collect(Collectors.toSet());
+
         // Of equal replicas, all operators choose the first by name.
         return siblings.entrySet().stream()
                 .filter(replica -> replica.getValue()
@@ -64,7 +56,7 @@ final class NodeLossElection {
                                 Map.Entry.<NodeName, Reachable>comparingByKey().reversed()))
                 .filter(heir -> Guards.wasInSync(heir.getValue(), silence)
                         && hasVoters(heir.getValue(), primary)
-                        && !knowsUnaskedReplica(heir.getValue(), primary, gone))
+                        && !knowsUnaskedReplica(heir.getValue(), primary))
                 .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.TAKEOVER));
     }
 
@@ -77,9 +69,9 @@ final class NodeLossElection {
     }
 
     /** A replica whose pod is being deleted is not asked, and may have more data. */
-    private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary, Set<NodeId> gone) {
+    private static boolean knowsUnaskedReplica(Reachable heir, Suspect primary) {
         return heir.view().all().stream()
                 .filter(line -> line.primary().equals(Optional.of(primary.id())) && !Guards.dead(heir, line.id()))
-                .anyMatch(line -> !primary.members().containsKey(line.id()) && !gone.contains(line.id()));
+                .anyMatch(line -> !primary.members().containsKey(line.id()));
     }
 }

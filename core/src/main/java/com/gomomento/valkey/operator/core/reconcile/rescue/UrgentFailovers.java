@@ -228,8 +228,7 @@ public final class UrgentFailovers {
                 .forEach(finding -> finding.suspicion().pods().forEach(pod -> lost.put(pod.name(), finding.silence())));
         lost.keySet().removeIf(name -> observation.report(name) instanceof Reachable);
         lost.forEach((name, silence) -> Observations.recordedId(observation.kubernetes(), name)
-                .flatMap(id ->
-                        NodeLossElection.of(Suspect.of(name, id, observation), observation, lost.keySet(), silence))
+                .flatMap(id -> NodeLossElection.of(Suspect.of(name, id, observation), observation, silence))
                 .filter(failover -> !isPending(failover.key()))
                 .ifPresent(failover -> note(
                         failover,

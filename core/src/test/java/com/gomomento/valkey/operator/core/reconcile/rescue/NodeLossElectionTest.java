@@ -9,9 +9,7 @@ import com.gomomento.valkey.operator.core.rescue.Suspect;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Which replica is elected after its primary's Kubernetes node was found lost. */
@@ -20,7 +18,6 @@ class NodeLossElectionTest {
     private final SceneNode primary = scene.node(0, 0);
     private final SceneNode first = scene.node(0, 1);
     private final SceneNode second = scene.node(0, 2);
-    private final Set<NodeName> lost = new HashSet<>(Set.of(primary.name));
 
     NodeLossElectionTest() {
         primary.answers = false;
@@ -30,7 +27,7 @@ class NodeLossElectionTest {
 
     private Optional<NodeName> heir() {
         Observation seen = scene.observation();
-        return NodeLossElection.of(Suspect.of(primary.name, primary.id, seen), seen, lost, Duration.ofSeconds(2))
+        return NodeLossElection.of(Suspect.of(primary.name, primary.id, seen), seen, Duration.ofSeconds(2))
                 .map(ValkeyAction.Failover::node);
     }
 
@@ -55,11 +52,9 @@ class NodeLossElectionTest {
     }
 
     @Test
-    void aSilentReplicaMayHaveMoreDataUnlessItIsLostToo() {
+    void aSilentReplicaMayHaveMoreData() {
         second.answers = false;
         assertThat(heir()).isEmpty();
-        lost.add(second.name);
-        assertThat(heir()).contains(first.name);
     }
 
     @Test

@@ -74,6 +74,7 @@ build_released() {
 # The released commits had these types package-private, so no program could name the records inside them. japicmp takes those
 # records for public all the same, because every member of an interface is.
 NEVER_VISIBLE="$BASE.kubernetes.Answer;$BASE.kubernetes.OwnedWriter;$BASE.valkey.Reply"
+NEVER_VISIBLE+=";$BASE.logging.DirectiveParser;$BASE.logging.SpanVerdict"
 
 # compare COMMIT JAR: writes what JAR breaks to $WORK/report.
 compare() {

@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.Comparator;
 import java.util.Optional;
@@ -80,6 +81,7 @@ public final class UnprovenSpec {
             Situation wished, Optional<Ledger.Doubt> doubt, Function<ClusterSpec, Situation> with) {
         return doubt.filter(known -> !known.vain() && seatIsOpen(wished))
                 .flatMap(_ -> running(wished)
+                        .filter(spec -> mayStartInheritedVolumes(spec, wished))
                         .or(() -> previous(wished)
                                 .filter(last -> mayReadVolumes(last, wished))
                                 .map(last -> with(last, wished.spec().resolved()))))
@@ -99,11 +101,24 @@ public final class UnprovenSpec {
 
     /** False if the previous spec's Valkey can't read the volumes. The first spec of a re-created cluster may be too old, and never have run. */
     private static boolean mayReadVolumes(StoredSpec.Previous last, Situation wished) {
-        return wished.cluster().volumes().own().stream()
-                        .noneMatch(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                                && VolumeNotes.standing(volume) != VolumeNotes.Standing.SKIPPED)
+        return volumesWithData(wished).findAny().isEmpty()
                 || Guards.canRead(
                         last.server().version(), wished.spec().server().version());
+    }
+
+    /** False if a shard is down, and its volumes are of a deleted cluster. The members that run may be too old for them, and be empty. */
+    private static boolean mayStartInheritedVolumes(ClusterSpec running, Situation wished) {
+        return Guards.canRead(running.server().version(), wished.spec().server().version())
+                || volumesWithData(wished)
+                        .filter(volume -> VolumeNotes.has(volume, VolumeNotes.LEFT_BY))
+                        .flatMap(volume -> Stream.ofNullable(wished.shards().get(volume.shard())))
+                        .allMatch(shard -> shard.owner().isPresent());
+    }
+
+    private static Stream<Volume> volumesWithData(Situation situation) {
+        return situation.cluster().volumes().own().stream()
+                .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                        && VolumeNotes.standing(volume) != VolumeNotes.Standing.SKIPPED);
     }
 
     private static StoredSpec.Previous asPrevious(ClusterSpec spec) {

@@ -45,8 +45,8 @@ public interface KubernetesPort {
     }
 
     /**
-     * Marks a pod only if it still has this resource version; otherwise the result is {@code AlreadyDone}. An adapter that does not
-     * override this marks it in any case, which is enough for a single operator.
+     * Marks a pod only if it still has this resource version; otherwise the result is {@code AlreadyDone}, and {@link #observe} shows the
+     * pod as it is. An adapter that does not override this marks it in any case, which is enough for a single operator.
      */
     default ActionResult markIfUnchanged(ClusterDeclaration owner, KubernetesAction.MarkPod mark, String version) {
         return execute(owner, List.of(mark)).getFirst();

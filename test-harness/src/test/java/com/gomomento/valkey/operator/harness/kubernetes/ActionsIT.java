@@ -207,6 +207,12 @@ class ActionsIT extends SharedBed {
                         instanceof Applied);
         assertThat(pod.get().getMetadata().getAnnotations()).containsEntry("team", "other");
 
+        MarkPod nothing = new MarkPod(member.name(), mark.uid(), new TreeMap<>(), new TreeMap<>());
+        assertThat(port.markIfUnchanged(cluster.declaration(), nothing, first)).isEqualTo(new AlreadyDone());
+        assertThat(port.markIfUnchanged(
+                        cluster.declaration(), nothing, pod.get().getMetadata().getResourceVersion()))
+                .isEqualTo(new AlreadyDone());
+
         assertThat(cluster.run(new MarkPod(member.name(), "another-uid", mark.labels(), mark.annotations())))
                 .isInstanceOf(Rejected.class);
     }

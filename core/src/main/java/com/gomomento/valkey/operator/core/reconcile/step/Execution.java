@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} may drop those that may have become harmful. */
 public final class Execution {
@@ -145,7 +146,7 @@ public final class Execution {
 
     private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
-        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all));
+        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, this::isStillPending));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
@@ -155,6 +156,14 @@ public final class Execution {
                 collect(commands, context.valkey().execute(context.targets(), commands));
             }
         }
+    }
+
+    /** A patch that sets nothing has no effect. If the pod has another version by now, it is refused, and the adapter reads the pod again. */
+    private boolean isStillPending(PodView pod) {
+        var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
+        return !(kubernetes.markIfUnchanged(cluster, nothing, pod.version()) instanceof ActionResult.Unknown)
+                && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
+                && now.view().pods().getOrDefault(pod.name(), pod).phase() == PodView.Phase.PENDING;
     }
 
     private void collect(List<? extends Action> actions, List<ActionResult> outcomes) {

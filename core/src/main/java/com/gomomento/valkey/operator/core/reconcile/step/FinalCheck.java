@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
  *       slots.
  *   <li>A volume is deleted only if the primaries that have newer data are still there.
  *   <li>Slots are claimed only if no node has them. Another operator may have let another node claim them meanwhile. The claimant
- *       is new, so it has not heard of that.
+ *       is new, so it has not heard of that. A watch that lags may still show the other node's pod as pending.
  *   <li>No primary hands over if that was decided a while ago. Too few of the other primaries may serve by now.
  *   <li>No node begins to copy another if that was decided a while ago. It may have the last copy of other data by now.
  *   <li>No server begins to sync each write if that was decided a while ago. Its disk may be full by now, which would end it.
@@ -134,13 +136,20 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
 
     /**
      * Returns the commands that claim slots which another node has by now, or may have. These are all claims, if a server has
-     * fallen silent since the step was planned.
+     * fallen silent since the step was planned, or if a pod that was pending may have started.
+     *
+     * @param isStillPending asks the API server about a pod
      */
-    List<ValkeyAction> lateClaims(List<ValkeyAction> commands) {
+    List<ValkeyAction> lateClaims(List<ValkeyAction> commands, Predicate<PodView> isStillPending) {
         List<ValkeyAction> claims = commands.stream()
                 .filter(ValkeyAction.ClaimSlots.class::isInstance)
                 .toList();
         if (claims.isEmpty()) {
+            return claims;
+        }
+        if (!observation.kubernetes().pods().values().stream()
+                .filter(pod -> pod.phase() == PodView.Phase.PENDING)
+                .allMatch(isStillPending)) {
             return claims;
         }
         List<Target> heard = targets.values().stream()

@@ -16,10 +16,13 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
+import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
+import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -255,7 +258,21 @@ class FinalCheckTest {
         assertThat(asked).isEmpty();
     }
 
+    @Test
+    void noSlotIsClaimedIfAPendingPodMayHaveStarted() {
+        Scene scene = Scene.active(1, 1);
+        scene.node(0, 1).phase = PodView.Phase.PENDING;
+        FinalCheck check = new FinalCheck(scene.observation(), new TreeMap<>(), servers(owning(SlotSet.EMPTY)));
+        NodeName pending = scene.node(0, 1).name;
+
+        assertThat(check.lateClaims(List.of(CLAIM), pod -> !pod.name().equals(pending)))
+                .containsExactly(CLAIM);
+        assertThat(check.lateClaims(List.of(CLAIM), pod -> pod.name().equals(pending)))
+                .isEmpty();
+    }
+
     private List<ValkeyAction> lateClaims(ValkeyAction command, NodeReport now) {
-        return new FinalCheck(observation(owning(SlotSet.EMPTY)), targets(), servers(now)).lateClaims(List.of(command));
+        return new FinalCheck(observation(owning(SlotSet.EMPTY)), targets(), servers(now))
+                .lateClaims(List.of(command), _ -> true);
     }
 }

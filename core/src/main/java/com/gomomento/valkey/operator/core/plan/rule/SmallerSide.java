@@ -37,6 +37,7 @@ public final class SmallerSide {
         return beyond.isPresent();
     }
 
+    /** A pod on a lost Kubernetes node is still called Ready, but its kubelet is silent. {@link EpochLead} outranks it if it was elected. */
     private static boolean isCutOffFrom(Member primary, Member replica) {
         return replica.silent()
                 && replica.vouchedFor()

@@ -72,11 +72,12 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. In 518, a server whose pod was gone was taken to have the memory of a spec that had grown since. */
+    /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. In 518, a server whose pod was gone was taken to have the memory of a spec that had grown since. In 618, a replica took over beside a silent sibling with more data. */
     @Test
     @Tag("long")
     void noStandaloneSeedThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(518, 661), Scenarios::drawStandalone)).isEmpty();
+        assertThat(failures(LongStream.of(518, 618, 661), Scenarios::drawStandalone))
+                .isEmpty();
     }
 
     @Test

@@ -55,10 +55,16 @@ public final class HeldConnections implements AutoCloseable {
     /** A {@code PING} stops the kernel's probes until it is answered. So it is sent just after their second round, and does not delay their report. */
     private static final Duration FREQUENT_PING = Duration.ofMillis(2_250);
 
+    /** So many connections send their pings at the same moment, because waking up costs the operator more than a ping does. */
+    private static final int PINGS_TOGETHER = 50;
+
+    private static final Duration BETWEEN_GROUPS = Duration.ofMillis(250);
+
     private final Map<ClusterKey, Map<Address, Connection>> clusters = new HashMap<>();
     private final BiConsumer<ClusterKey, Runnable> onHangUp;
     private final LongFunction<Duration> untilLogin;
     private boolean closed;
+    private long opened;
 
     public HeldConnections(BiConsumer<ClusterKey, Runnable> onHangUp) {
         this(onHangUp, new LoginPace(System.nanoTime(), PING)::delay);
@@ -134,6 +140,14 @@ public final class HeldConnections implements AutoCloseable {
         clusters.clear();
     }
 
+    /** Returns the time until the next moment of this connection's group. {@code now} is of {@link System#nanoTime}. */
+    static Duration untilFrequentPing(long connection, long now) {
+        long moment = connection / PINGS_TOGETHER * BETWEEN_GROUPS.toNanos();
+        // A timer may end a little early, and its ping must not be followed by a second one.
+        long soonest = BETWEEN_GROUPS.toNanos();
+        return Duration.ofNanos(soonest + Math.floorMod(moment - now - soonest, FREQUENT_PING.toNanos()));
+    }
+
     private static void report(HangUp hangUp) {
         try {
             for (Optional<Duration> again = hangUp.step(); again.isPresent(); again = hangUp.step()) {
@@ -145,6 +159,7 @@ public final class HeldConnections implements AutoCloseable {
     }
 
     private final class Connection {
+        private final long number = opened++;
         private volatile Target target;
         private final CountDownLatch tried = new CountDownLatch(1);
         private final Thread thread;
@@ -245,10 +260,11 @@ public final class HeldConnections implements AutoCloseable {
         }
 
         private boolean awaitEnd(RespSocket connection) throws IOException {
-            Duration idle = watch.filter(SilencePort.Watch::pings).isPresent() ? FREQUENT_PING : PING;
+            boolean often = watch.filter(SilencePort.Watch::pings).isPresent();
             byte[] answer = new byte[USUAL_ANSWER];
             boolean asked = false;
             for (int left = LONGEST_ANSWER; left > 0; ) {
+                Duration idle = often ? untilFrequentPing(number, System.nanoTime()) : PING;
                 connection.waitAtMost(asked ? SilencePort.REPORTED_AFTER : idle);
                 try {
                     int count = connection.channel().getInputStream().read(answer);

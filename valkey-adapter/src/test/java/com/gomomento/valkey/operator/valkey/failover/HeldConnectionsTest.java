@@ -41,6 +41,16 @@ class HeldConnectionsTest {
     }
 
     @Test
+    void fiftyLinesPingTogetherAndNoneTwiceInARow() {
+        long moment = Duration.ofMillis(2_250 * 7).toNanos();
+
+        assertThat(HeldConnections.untilFrequentPing(0, moment)).isEqualTo(Duration.ofMillis(2_250));
+        assertThat(HeldConnections.untilFrequentPing(49, moment + 50_000_000)).isEqualTo(Duration.ofMillis(2_200));
+        assertThat(HeldConnections.untilFrequentPing(49, moment - 1_000_000)).isEqualTo(Duration.ofMillis(2_251));
+        assertThat(HeldConnections.untilFrequentPing(100, moment)).isEqualTo(Duration.ofMillis(500));
+    }
+
+    @Test
     void aLineLogsInWhenItsTurnComes() throws IOException, InterruptedException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 HeldConnections _ = holding(server, Duration.ofMillis(50));

@@ -4,10 +4,13 @@ from __future__ import annotations
 import base64
 import concurrent.futures
 import http.client
+import http.server
 import json
 import os
 import re
 import ssl
+import subprocess
+import tempfile
 import threading
 import time
 import traceback
@@ -19,6 +22,7 @@ from model_servers import Server, Servers
 LABEL = "example.com/model"
 LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 RENEW_SECONDS = 15
+KUBELET_PORT = 11250
 Json = dict[str, Any]
 
 
@@ -61,13 +65,40 @@ def now(micros: str = "") -> str:
     return time.strftime(f"%Y-%m-%dT%H:%M:%S{micros}Z", time.gmtime())
 
 
+class Logs(http.server.BaseHTTPRequestHandler):
+    """What each kubelet answers when the API server asks for a pod's log."""
+
+    def do_GET(self) -> None:
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b"\n")
+
+    def log_message(self, *_: object) -> None:
+        """Prints nothing."""
+
+
+def serve_logs() -> None:
+    """The local API server takes any certificate from a kubelet."""
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    with tempfile.NamedTemporaryFile() as pem:
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=kubelet", "-keyout", pem.name, "-out", pem.name],
+                       check=True, capture_output=True)
+        tls.load_cert_chain(pem.name)
+    http.server.ThreadingHTTPServer.request_queue_size = 128
+    server = http.server.ThreadingHTTPServer(("", KUBELET_PORT), Logs)
+    server.socket = tls.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+
+
 class Kubelets:
     """So many Kubernetes nodes. Each pod gets the status of a real one, with its own address and size."""
 
     def __init__(self, api: Api, servers: Servers, count: int, real_status: Json) -> None:
         self.api, self.servers, self.real_status = api, servers, real_status
         self.zones = {f"model-{number}": f"zone-{'abc'[number % 3]}" for number in range(count)}
+        self.addresses = {name: f"10.200.255.{number}" for number, name in enumerate(self.zones, 1)}
         self.alive = set(self.zones)
+        serve_logs()
         self.running: dict[str, tuple[Json, Server]] = {}
         self.handled: set[tuple[str, str]] = set()
         self.work = concurrent.futures.ThreadPoolExecutor(4)
@@ -82,7 +113,8 @@ class Kubelets:
             "metadata": {"name": name, "labels": {
                 LABEL: "true", "kubernetes.io/os": "linux", "kubernetes.io/hostname": name, "topology.kubernetes.io/zone": zone}},
             "spec": {"taints": [{"key": LABEL, "effect": "NoSchedule"}]},
-            "status": {"capacity": room, "allocatable": room, "conditions": [
+            "status": {"addresses": [{"type": "InternalIP", "address": self.addresses[name]}],
+                       "daemonEndpoints": {"kubeletEndpoint": {"Port": KUBELET_PORT}}, "capacity": room, "allocatable": room, "conditions": [
                 {"type": "Ready", "status": "True", "lastHeartbeatTime": now(), "lastTransitionTime": now()}]}})
         self.api.call("POST", LEASES, {"metadata": {"name": name}, "spec": {"holderIdentity": name, "renewTime": now(".000000")}})
 
@@ -141,4 +173,5 @@ class Kubelets:
     def cut_power(self, node: str) -> float:
         """Ends a Kubernetes node with its servers, without a word to anybody. Returns when."""
         self.alive.discard(node)
+        self.servers.silence(self.addresses[node])
         return self.servers.end(self.on(node), silently=True)

@@ -19,6 +19,7 @@ from dataclasses import dataclass, field
 NETWORK = "10.200.0.0/16"
 CLIENT_PORT, BUS_PORT = 6379, 16379
 NODE_TIMEOUT_SECONDS = 5
+REPLICATION_TIMEOUT_SECONDS = 60
 OK = b"+OK\r\n"
 
 
@@ -50,8 +51,11 @@ class Server:
     slots: list[tuple[int, int]] = field(default_factory=list)
     primary: Server | None = None
     died_at: float | None = None
+    died_silently: bool = False
     promoted_at: float | None = None
     asked_at: float = 0
+    stream: str = field(default_factory=lambda: secrets.token_hex(20))
+    replicas: set[Server] = field(default_factory=set)
     bus: Bus = field(init=False)
 
     def __post_init__(self) -> None:
@@ -66,6 +70,23 @@ class Server:
             self.id, f"{self.ip}:{CLIENT_PORT}@{BUS_PORT}", flags, self.primary.id if self.primary else "-",
             "0", str(int(time.time() * 1000)), str((self.primary or self).epoch),
             "connected" if self.died_at is None else "disconnected", *(f"{first}-{last}" for first, last in self.slots)]) + "\n"
+
+    def replicate(self, primary: Server | None) -> None:
+        """REPLICAOF, for a standalone server."""
+        if self.primary:
+            self.primary.replicas.discard(self)
+        if primary:
+            primary.replicas.add(self)
+        self.primary, self.stream = primary, primary.stream if primary else secrets.token_hex(20)
+
+    def link(self) -> tuple[str, int]:
+        """The state of a replica's link, and the seconds since its last message. A silent death leaves the link up."""
+        if not self.primary or not self.primary.died_at:
+            return "up", 0
+        since = int(time.monotonic() - self.primary.died_at)
+        if self.primary.died_silently and since < REPLICATION_TIMEOUT_SECONDS:
+            return "up", since
+        return f"down\r\nmaster_link_down_since_seconds:{since}", -1
 
     def take_over(self) -> None:
         old = self.primary
@@ -115,6 +136,7 @@ class Client:
     received: bytes = b""
     opened_at: float = field(default_factory=time.monotonic)
     has_asked: bool = False
+    queued: list[list[str]] | None = None
 
 
 def parse(data: bytes) -> tuple[list[list[str]], bytes]:
@@ -183,16 +205,23 @@ class Servers:
             self.by_ip[server.ip] = server
             return server
 
+    @staticmethod
+    def silence(ip: str) -> None:
+        """Drops all packets to an address that is no server's."""
+        nft(f"add element ip models away {{ {ip} }}")
+
     def end(self, servers: list[Server], silently: bool = False) -> float:
         """Ends servers as kill -9 does or, silently, as the death of their Kubernetes node does. Returns when."""
         addresses = ", ".join(server.ip for server in servers)
         nft(f"add element ip models {'away' if silently else 'ended'} {{ {addresses} }}")
         with self.lock:
             # With thousands of connections, this search takes as long as a failover.
-            ended = [client for client in self.clients.values() if client.server in servers]
+            # A silent server leaves its connections open. The firewall drops what is sent to it.
+            ended = [] if silently else [client for client in self.clients.values() if client.server in servers]
             now = time.monotonic()
             for server in servers:
                 server.died_at = server.died_at or now
+                server.died_silently = silently
                 server.bus.changed()
                 self.mourning.add(server.bus)
             for client in ended:
@@ -255,11 +284,23 @@ class Servers:
                 self.longest_wait = max(self.longest_wait, waited(client.socket))
                 commands, client.received = parse(client.received + data)
                 client.has_asked |= any(command[0] not in ("AUTH", "CLIENT", "PING") for command in commands)
-                client.socket.sendall(b"".join(self.answer(client.server, command) for command in commands))
+                client.socket.sendall(b"".join(self.transact(client, command) for command in commands))
         except BlockingIOError:
             pass
         except OSError:
             self.drop(client)
+
+    def transact(self, client: Client, command: list[str]) -> bytes:
+        if command == ["MULTI"]:
+            client.queued = []
+            return OK
+        if client.queued is None:
+            return self.answer(client.server, command)
+        if command != ["EXEC"]:
+            client.queued.append(command)
+            return b"+QUEUED\r\n"
+        commands, client.queued = client.queued, None
+        return array([self.answer(client.server, queued) for queued in commands])
 
     def answer(self, server: Server, command: list[str]) -> bytes:
         name = command[0].lower()
@@ -282,6 +323,8 @@ class Servers:
                 server.users[words[0]] = " ".join(["user", words[0], *words[2:]])
             case "acl|deluser":
                 server.users.pop(words[0], None)
+            case "replicaof":
+                server.replicate(self.by_ip.get(words[0]))
             case "ping":
                 return b"+PONG\r\n"
             case "function|list":
@@ -341,10 +384,13 @@ class Servers:
             texts = self.pattern.replica if server.primary else self.pattern.primary
             self.infos[key] = replaced(
                 "\r\n".join(text for name, text in texts.items() if name in sections), run_id="{id}", server_time_usec="{now}",
-                master_host="{primary}", master_link_status="{link}", master_repl_offset=1000, slave_repl_offset=1000)
-        died_at = server.primary.died_at if server.primary else None
-        link = f"down\r\nmaster_link_down_since_seconds:{int(time.monotonic() - died_at)}" if died_at else "up"
-        return self.infos[key].format(id=server.id, now=time.time_ns() // 1000, primary=(server.primary or server).ip, link=link)
+                master_host="{primary}", master_link_status="{link}", master_last_io_seconds_ago="{quiet}", master_replid="{stream}",
+                master_repl_offset=1000, slave_repl_offset=1000, slave0="{replica}")
+        link, quiet = server.link()
+        replica = next((other.ip for other in server.replicas if not other.died_at), "0.0.0.0")
+        return self.infos[key].format(
+            id=server.id, now=time.time_ns() // 1000, primary=(server.primary or server).ip, link=link, quiet=quiet, stream=server.stream,
+            replica=f"ip={replica},port={CLIENT_PORT},state=online,offset=1000,lag=0")
 
 
 def replaced(text: str, **values: object) -> str:

@@ -84,7 +84,7 @@ record Phases(
         // 7. Keep access. Only a server can judge ACL rules and TLS files.
         Observation observation = step.keepAccess(answers);
         if (rest.hasSeen(cluster, observation, step.now())) {
-            return rest.goOn(step.ledger(), step.now());
+            return rest.goOn(rest.beat(step.ledger(), journal, step.now()), step.now());
         }
         rest.end();
         // 8. Plan.
@@ -104,7 +104,7 @@ record Phases(
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {
-            rest.begin(cluster, step.resolution(), observation, outcome.ledger(), step.now(), step.isWatched());
+            rest.begin(step, observation, plan);
             Outcome resting = rest.goOn(outcome.ledger(), step.now());
             return resting.requeueAfter().compareTo(outcome.requeueAfter()) > 0 ? resting : outcome;
         }

@@ -10,6 +10,8 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.reconcile.step.SteadyReports;
 import java.time.Duration;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * Spares a cluster the plans that would find nothing to do. After such a plan, steps only ask the servers and check the users, until
- * something has changed or the next heartbeat is due (docs/adr/0046-no-plan-at-rest.md). Each cluster needs its own. Not shared between
+ * something has changed or the time for the next plan has come (docs/adr/0046-no-plan-at-rest.md). Each cluster needs its own. Not shared between
  * threads.
  */
 public final class Rest {
@@ -33,8 +35,17 @@ public final class Rest {
     /** A check of users may be this late. They are then checked every 30 s, and mostly together with a heartbeat. */
     private static final Duration LATE_CHECK = Duration.ofMillis(15_500);
 
-    /** What the last plan has seen when it found nothing to do, and when the next plan is due in any case. */
-    record Settled(Present cluster, Resolution resolution, Observation observation, Instant since, Instant until) {}
+    /** A calm cluster gets a plan with every fourth heartbeat. */
+    private static final Duration THREE_HEARTBEATS = Duration.ofSeconds(90);
+
+    /** What the last plan has seen when it found nothing to do, what it has logged, and when the next plan is due in any case. */
+    record Settled(
+            Present cluster,
+            Resolution resolution,
+            Observation observation,
+            List<Journal.Entry> said,
+            Instant since,
+            Instant until) {}
 
     private Optional<Settled> settled = Optional.empty();
 
@@ -71,34 +82,48 @@ public final class Rest {
         calm = Optional.empty();
     }
 
-    /**
-     * Begins after a step that {@link #mayFollow}.
-     *
-     * @param watched true if no failover of this cluster waits for a look at its servers
-     */
-    void begin(
-            Present cluster,
-            Resolution resolution,
-            Observation observation,
-            Ledger ledger,
-            Instant now,
-            boolean watched) {
+    /** Begins after a step that {@link #mayFollow}. */
+    void begin(ClusterStep step, Observation observation, Plan plan) {
+        Present cluster = step.cluster();
+        Instant now = step.now();
         Instant since = calm.filter(last -> SteadyReports.holds(last.reports(), observation.reports()))
                 .map(Calm::since)
                 .orElse(now);
-        calm = watched ? Optional.of(new Calm(observation.reports(), since)) : Optional.empty();
+        calm = step.isWatched() ? Optional.of(new Calm(observation.reports(), since)) : Optional.empty();
+        // Only a plan with a heartbeat logs all that the next heartbeats must repeat. A rollout depends on other
+        // clusters.
+        boolean repeatable = isCalm(now)
+                && !step.ledger().nextHeartbeat().isAfter(now)
+                && cluster.catalog().tenant().awaited().isEmpty();
+        Instant nextPlan = plan.ledger().nextHeartbeat().plus(repeatable ? THREE_HEARTBEATS : Duration.ZERO);
         Instant until = cluster.published()
                 .flatMap(status -> status.details().backup())
                 .flatMap(BackupSummary::next)
-                .filter(backup -> backup.isBefore(ledger.nextHeartbeat()))
-                .orElse(ledger.nextHeartbeat());
-        settled = Optional.of(new Settled(cluster, resolution, observation, now, until));
+                .filter(backup -> backup.isBefore(nextPlan))
+                .orElse(nextPlan);
+        settled = Optional.of(new Settled(cluster, step.resolution(), observation, plan.events(), now, until));
+    }
+
+    private boolean isCalm(Instant now) {
+        return calm.filter(known -> !known.since().plus(CALMING).isAfter(now)).isPresent();
+    }
+
+    /** Repeats the last plan's heartbeat if one is due, after a step that {@link #hasSeen} nothing new. Returns the ledger to go on with. */
+    Ledger beat(Ledger ledger, Journal journal, Instant now) {
+        if (ledger.nextHeartbeat().isAfter(now)) {
+            return ledger;
+        }
+        settled.orElseThrow().said().forEach(journal::record);
+        return ledger.toBuilder()
+                .nextHeartbeat(Heartbeat.after(ledger.nextHeartbeat(), now))
+                .build();
     }
 
     /** Returns what the last plan has seen, if this step needs nothing new but the servers' answers. */
     Optional<Settled> known(Ledger ledger, Instant now) {
         return lasting(now)
-                .filter(_ -> checks(ledger.access()).allMatch(now::isBefore))
+                .filter(_ -> now.isBefore(ledger.nextHeartbeat())
+                        && checks(ledger.access()).allMatch(now::isBefore))
                 // No watch reports the labels of a namespace.
                 .filter(last -> !Restrictions.needLabels(
                         last.cluster().declaration(), last.cluster().catalog()));
@@ -127,9 +152,9 @@ public final class Rest {
 
     /** Returns the outcome of a step after which the cluster rests. */
     ReconcileLoop.Outcome goOn(Ledger ledger, Instant now) {
-        Instant until = settled.orElseThrow().until();
+        Instant until = Collections.min(List.of(settled.orElseThrow().until(), ledger.nextHeartbeat()));
         Duration pace = RestPace.USUAL;
-        if (calm.filter(known -> !known.since().plus(CALMING).isAfter(now)).isPresent()) {
+        if (isCalm(now)) {
             Instant look = checks(ledger.access())
                     .map(due -> due.plus(LATE_CHECK))
                     .min(Comparator.naturalOrder())

@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.FailoverPort;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
@@ -51,7 +52,9 @@ class RestTest implements KubernetesPort, ValkeyPort {
 
     private final Scene scene = Scene.active(3, 1);
     private final Rest rest = new Rest();
-    private final ReconcileLoop loop = new ReconcileLoop(this, this, _ -> {}, ZoneSpread.BEST_EFFORT, this::plan);
+    private final List<Long> ticks = new ArrayList<>();
+    private final ReconcileLoop loop =
+            new ReconcileLoop(this, this, this::noteTick, ZoneSpread.BEST_EFFORT, this::plan);
     private final List<Long> plans = new ArrayList<>();
     private final List<Long> reads = new ArrayList<>();
     private final List<Long> looks = new ArrayList<>();
@@ -86,6 +89,28 @@ class RestTest implements KubernetesPort, ValkeyPort {
         scene.node(2, 1).usedBytes += 2 << 20;
         runUntil(160);
         assertThat(looks).endsWith(120L, 150L, 155L, 160L);
+    }
+
+    @Test
+    void aCalmClusterGetsAPlanWithEveryFourthHeartbeatAndLogsThemAll() {
+        loop.watchNodes(_ -> {});
+        runUntil(300);
+
+        assertThat(plans).containsExactly(0L, 30L, 60L, 180L, 300L);
+        assertThat(ticks).containsExactly(0L, 30L, 60L, 90L, 120L, 150L, 180L, 210L, 240L, 270L, 300L);
+
+        scene.generation++;
+        runUntil(330);
+        assertThat(plans).as("after a change that no watch has reported").contains(330L);
+    }
+
+    @Test
+    void aCalmClusterGetsAPlanForItsScheduledBackup() {
+        nextBackup = Optional.of(Scene.NOW.plusSeconds(137));
+        loop.watchNodes(_ -> {});
+        runUntil(137);
+
+        assertThat(plans).endsWith(137L).doesNotContain(120L);
     }
 
     @Test
@@ -270,6 +295,12 @@ class RestTest implements KubernetesPort, ValkeyPort {
         ReconcileLoop.Outcome outcome = loop.step(Scene.KEY, scene.ledger, () -> scene.now, rest);
         scene.ledger = outcome.ledger();
         due = scene.now.plus(outcome.requeueAfter());
+    }
+
+    private void noteTick(Journal.Entry entry) {
+        if (entry.message().equals("active tick")) {
+            ticks.add(seconds());
+        }
     }
 
     private long seconds() {

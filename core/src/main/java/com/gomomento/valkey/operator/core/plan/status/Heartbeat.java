@@ -48,10 +48,14 @@ public record Heartbeat(boolean due, Instant next) {
                         status.shards(),
                         "nodes",
                         status.nodes().size()));
-        // A late heartbeat does not delay the next one, unless that is late, too.
-        Instant next = due.plus(EVERY).isAfter(now) ? due.plus(EVERY) : now.plus(EVERY);
+        Instant next = after(due, now);
         draft.wakeBy(next);
         return new Heartbeat(true, next);
+    }
+
+    /** Returns when the heartbeat after this one is due. A late heartbeat does not delay the next one, unless that is late, too. */
+    public static Instant after(Instant due, Instant now) {
+        return due.plus(EVERY).isAfter(now) ? due.plus(EVERY) : now.plus(EVERY);
     }
 
     /** Logs why the cluster differs from its spec, if signs of life are due and the last step saw it as well. */

@@ -210,6 +210,10 @@ final class ClusterStep {
                 now);
     }
 
+    Outcome exposeHangs(Observation observation, Outcome outcome) {
+        return new Outcome(urgent.exposeHangs(outcome.ledger(), observation), outcome.requeueAfter(), false);
+    }
+
     Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
         Ledger after = outcome.ledger();
         List<BackupAction> actions = cluster.published()

@@ -99,8 +99,11 @@ record Phases(
         Outcome executed = step.execute(plan, observation, true);
         // 10. Publish.
         publish(cluster.declaration(), cluster.published(), plan);
-        // 11. Move data.
-        Outcome outcome = step.moveData(plan, observation, executed);
+        // 11. Expose hangs to their kubelets.
+        Outcome exposed = step.exposeHangs(observation, executed);
+
+        // 12. Move data.
+        Outcome outcome = step.moveData(plan, observation, exposed);
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {

@@ -65,11 +65,15 @@ public final class UrgentFailovers {
 
     /** Returns the ledger with the orders of this step, so that the planner waits for their effect. */
     public Ledger noted() {
-        if (given.isEmpty()) {
+        return withPending(ledger, given);
+    }
+
+    private static Ledger withPending(Ledger ledger, SortedMap<String, Instant> more) {
+        if (more.isEmpty()) {
             return ledger;
         }
         SortedMap<String, Instant> pending = new TreeMap<>(ledger.pending());
-        pending.putAll(given);
+        pending.putAll(more);
         return ledger.withResults(ledger.refusals(), pending, ledger.directives());
     }
 
@@ -182,7 +186,13 @@ public final class UrgentFailovers {
         primaries.values().retainAll(followed);
         Context later = new Context(context.key(), reach, context.valkey(), context.journal(), context.clock());
         hold(failovers, later, primaries, () -> observation, nobodyVotes);
-        given.putAll(new AcceptQueues(context, failovers, nodes.policy()).fill(ledger, observation));
+    }
+
+    /** Lets the kubelets see the hangs that a plan has noted in this ledger. Returns the ledger with the times of the next tries. */
+    public Ledger exposeHangs(Ledger planned, Observation observation) {
+        return port.map(failovers -> new AcceptQueues(context, failovers, nodes.policy()).fill(planned, observation))
+                .map(tries -> withPending(planned, tries))
+                .orElse(planned);
     }
 
     /**

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** An inquiry has found a Kubernetes node lost, while Kubernetes calls its pods Ready and the other servers believe in their links. */
@@ -75,6 +76,25 @@ class NodeLossTest {
         assertNobodyIsGivenUp(scene);
 
         lose(scene.node(0, 2));
+        assertNobodyIsGivenUp(scene);
+    }
+
+    @Test
+    void aNewOperatorDoesNotCountAnewIfKubernetesAndTheReplicaHaveLongMissedThePrimary() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lost = scene.node(0, 0);
+        SceneNode replica = scene.node(0, 1);
+        lost.frozen().ready = false;
+        lost.unreadySince = Optional.of(scene.now.minusSeconds(10));
+        replica.linkUp = false;
+        replica.downSeconds = 34;
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
+
+        replica.downSeconds = 33;
+        assertNobodyIsGivenUp(scene);
+
+        replica.downSeconds = 34;
+        lost.unreadySince = Optional.of(scene.now.minusSeconds(3));
         assertNobodyIsGivenUp(scene);
     }
 

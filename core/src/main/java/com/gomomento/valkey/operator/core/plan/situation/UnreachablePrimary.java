@@ -33,9 +33,28 @@ public final class UnreachablePrimary {
      */
     public static Duration patience(Member primary, Situation situation) {
         FailoverPolicy policy = situation.spec().failover();
-        return policy.isFast() && followers(primary, situation).stream().anyMatch(Member::vouchedFor)
-                ? policy.beforeTakeover()
-                : PATIENCE;
+        if (!policy.isFast() || followers(primary, situation).stream().noneMatch(Member::vouchedFor)) {
+            return PATIENCE;
+        }
+        return isLongGone(primary, situation) ? Duration.ZERO : policy.beforeTakeover();
+    }
+
+    /** True if Kubernetes and all replicas have missed a primary for so long that an operator which has just started need not count anew. */
+    private static boolean isLongGone(Member primary, Situation situation) {
+        Duration silence = situation.spec().failover().beforeTakeover();
+        return primary.pod()
+                        .flatMap(PodView::unreadySince)
+                        .filter(since -> !situation.isRecent(since, silence))
+                        .isPresent()
+                && followers(primary, situation).stream()
+                        .allMatch(replica -> missedSeconds(replica.answer().orElseThrow())
+                                >= PATIENCE.plus(silence).toSeconds());
+    }
+
+    private static long missedSeconds(Reachable replica) {
+        long down =
+                replica.replication().map(link -> link.downSeconds().orElse(0)).orElse(0L);
+        return Math.max(down, replica.load().details().pingOverdueSeconds());
     }
 
     /**

@@ -3,12 +3,19 @@ package com.gomomento.valkey.operator.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -44,11 +51,18 @@ class NodeLossesTest {
 
     /** Returns after how many ms the replica has taken over; empty if it has not before the faults end. */
     private static OptionalLong promotion(long seed, int shards, Consumer<Stage> fault) {
+        List<Long> promoted = new ArrayList<>();
+        assertThat(Course.run(world(seed, shards, Program.PRODUCTION, fault, promoted::add))
+                        .violation())
+                .isEmpty();
+        return promoted.stream().mapToLong(Long::longValue).min();
+    }
+
+    private static World world(long seed, int shards, Program program, Consumer<Stage> fault, Consumer<Long> promoted) {
         Reach reach = shards == 0 ? Reach.STANDALONE : Reach.DEFAULT;
         Scenario.ClusterPlan cluster =
                 new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), "9.1.2", Math.max(1, shards), 1, reach);
-        World world = new World(new Scenario(seed, 1, 3, List.of(cluster), List.of(), OVER_AT), false);
-        List<Long> promoted = new ArrayList<>();
+        World world = new World(new Scenario(seed, 1, 3, List.of(cluster), List.of(), OVER_AT), false, program);
         world.timeline().after(FAULT_AT, () -> {
             Stage stage = stage(world);
             Server replica = stage.server(stage.replica());
@@ -58,13 +72,12 @@ class NodeLossesTest {
                 long at = millis;
                 world.timeline().after(at, () -> {
                     if (!replica.ownSlots().isEmpty()) {
-                        promoted.add(at);
+                        promoted.accept(at);
                     }
                 });
             }
         });
-        assertThat(Course.run(world).violation()).isEmpty();
-        return promoted.stream().mapToLong(Long::longValue).min();
+        return world;
     }
 
     private static Stage stage(World world) {
@@ -121,7 +134,7 @@ class NodeLossesTest {
     void aPrimaryThatHangsIsGivenUpOnceItsKubeletMissesIt(int shards) {
         assertThat(promotion(1, shards, stage -> stage.world().network().freeze(stage.server(stage.primary())))
                         .orElseThrow())
-                .isBetween(6_000L, 14_000L);
+                .isBetween(6_000L, 11_000L);
     }
 
     @ParameterizedTest
@@ -164,6 +177,25 @@ class NodeLossesTest {
                     cutOffWithReplica(stage);
                 }))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anOperatorThatDoesNotAskKubernetesBreaksAnInvariant(int shards) {
+        Planning credulous = (declaration, resolution, seen, published, ledger, now) -> {
+            SortedMap<NodeName, PodView> pods = new TreeMap<>(seen.kubernetes().pods());
+            pods.replaceAll((name, pod) -> ledger.silentSince().containsKey(name)
+                    ? pod.withDetails(pod.details().withNodeSilence(Duration.ofSeconds(10)))
+                    : pod);
+            Observation believed = new Observation(seen.kubernetes().withPods(pods), seen.reports(), seen.access());
+            return Program.PRODUCTION.planning().plan(declaration, resolution, believed, published, ledger, now);
+        };
+        Program program = new Program(credulous, Program.PRODUCTION.guard());
+
+        assertThat(Course.run(world(1, shards, program, NodeLossesTest::cutOffWithReplica, _ -> {}))
+                        .violation())
+                .hasValueSatisfying(
+                        violation -> assertThat(violation.invariant()).matches("S[45] .*"));
     }
 
     private static void cutOffWithReplica(Stage stage) {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.TreeSet;
 public final class OwnedDirectives {
 
     /** Full names, in lower case. */
-    public static final SortedSet<String> NAMES = new TreeSet<>(List.of(
+    public static final SortedSet<String> NAMES = Collections.unmodifiableSortedSet(new TreeSet<>(List.of(
             // Where the server listens and how it runs.
             "bind",
             "port",
@@ -43,7 +44,7 @@ public final class OwnedDirectives {
             "masteruser",
             "rename-command",
             // An included file could set any of the above.
-            "include"));
+            "include")));
 
     /** Prefixes of names, in lower case. */
     public static final List<String> PREFIXES = List.of("tls-", "cluster-announce-");

@@ -30,7 +30,7 @@ public final class KeptDataShare {
 
     private static ClusterSpec with(ClusterSpec spec, Resources resources) {
         ServerSpec server = spec.server();
-        return spec.withServer(new ServerSpec(server.image(), server.version(), resources, server.directives())
-                .withExporter(server.exporter()));
+        return spec.withServer(new ServerSpec(
+                server.image(), server.version(), resources, server.directives(), server.ignored(), server.exporter()));
     }
 }

@@ -31,11 +31,6 @@ public final class Inquiries {
     private final SortedMap<String, Inquiry> byMachine = new TreeMap<>();
     private final Map<ClusterKey, Instant> returned = new HashMap<>();
 
-    /** The verdict for which a cluster was last woken. */
-    private final Map<Part, Inquiry.Verdict> told = new HashMap<>();
-
-    private record Part(String machine, ClusterKey cluster) {}
-
     /** A cluster's pods on a Kubernetes node that is lost, and has been silent for this long. */
     record Finding(Suspicion suspicion, Inquiry.Verdict verdict, Duration silence) {}
 
@@ -63,7 +58,6 @@ public final class Inquiries {
         for (Inquiry inquiry : byMachine.values()) {
             if (inquiry.suspicionOf(cluster).filter(over).isPresent()) {
                 inquiry.remove(cluster);
-                told.remove(new Part(inquiry.machine(), cluster));
             }
         }
     }
@@ -90,13 +84,7 @@ public final class Inquiries {
         for (Inquiry.Question question : inquiry.nextQuestions()) {
             kubelets.ask(question.cluster(), question.pod(), reached -> heard(inquiry, question, reached));
         }
-        for (Suspicion suspicion : inquiry.suspicions()) {
-            Inquiry.Verdict verdict = inquiry.verdict(suspicion, now);
-            if (told.put(new Part(inquiry.machine(), suspicion.cluster()), verdict) != verdict
-                    && verdict != Inquiry.Verdict.NOTHING) {
-                wake.accept(suspicion.cluster());
-            }
-        }
+        inquiry.newVerdicts(now).forEach(wake);
     }
 
     private synchronized void heard(Inquiry inquiry, Inquiry.Question question, boolean answered) {
@@ -105,7 +93,7 @@ public final class Inquiries {
 
     private void end(Inquiry inquiry, boolean answered, Instant now) {
         byMachine.remove(inquiry.machine());
-        told.keySet().removeIf(part -> part.machine().equals(inquiry.machine()));
+
         returned.values().removeIf(at -> at.plus(RETURNING).isBefore(now));
         if (answered && inquiry.hasFoundSilence()) {
             inquiry.suspicions().forEach(suspicion -> returned.put(suspicion.cluster(), now));
@@ -137,7 +125,7 @@ public final class Inquiries {
             inquiry.suspicionOf(cluster).ifPresent(suspicion -> {
                 Inquiry.Verdict verdict = inquiry.verdict(suspicion, now);
                 if (verdict == Inquiry.Verdict.NOTHING) {
-                    told.remove(new Part(inquiry.machine(), cluster));
+                    inquiry.tellAgain(cluster);
                 } else {
                     findings.add(new Finding(suspicion, verdict, inquiry.silence(now)));
                 }

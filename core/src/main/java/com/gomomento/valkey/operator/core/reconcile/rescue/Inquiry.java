@@ -52,6 +52,9 @@ final class Inquiry {
 
     private final List<Question> pending = new ArrayList<>();
     private final Set<String> reachedKubelets = new HashSet<>();
+    /** The verdict for which each cluster was last woken. */
+    private final Map<ClusterKey, Verdict> told = new HashMap<>();
+
     private boolean kubeletSilent;
     private int knocks;
     private Instant lastKnock = Instant.EPOCH;
@@ -98,6 +101,7 @@ final class Inquiry {
 
     void remove(ClusterKey cluster) {
         suspicions.remove(cluster);
+        told.remove(cluster);
         knockedAt.remove(cluster);
     }
 
@@ -190,6 +194,22 @@ final class Inquiry {
             return Verdict.TAKE_OVER;
         }
         return credit + knocks >= knocksIn(suspicion.policy().beforeElection()) ? Verdict.ELECT : Verdict.NOTHING;
+    }
+
+    /** Returns the clusters that may do something else than when they were last told, and notes them as told. */
+    List<ClusterKey> newVerdicts(Instant now) {
+        List<ClusterKey> news = new ArrayList<>();
+        for (Suspicion suspicion : suspicions.values()) {
+            Verdict verdict = verdict(suspicion, now);
+            if (told.put(suspicion.cluster(), verdict) != verdict && verdict != Verdict.NOTHING) {
+                news.add(suspicion.cluster());
+            }
+        }
+        return news;
+    }
+
+    void tellAgain(ClusterKey cluster) {
+        told.remove(cluster);
     }
 
     Duration silence(Instant now) {

@@ -210,6 +210,10 @@ final class ClusterStep {
                 now);
     }
 
+    Optional<Plan> urgentPart(Plan plan, Observation observation) {
+        return nodes.urgentPart(plan, observation);
+    }
+
     Outcome exposeHangs(Observation observation, Outcome outcome) {
         return new Outcome(urgent.exposeHangs(outcome.ledger(), observation), outcome.requeueAfter(), false);
     }

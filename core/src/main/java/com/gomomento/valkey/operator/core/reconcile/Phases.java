@@ -95,6 +95,14 @@ record Phases(
                     && publish(cluster.declaration(), cluster.published(), plan);
             return step.execute(plan, observation, told);
         }
+        Optional<Plan> urgent = step.urgentPart(plan, observation);
+        if (urgent.isPresent()) {
+            // The status and all other writes would delay the failovers of the other clusters on a lost Kubernetes
+            // node.
+            rest.disturb();
+            return step.execute(urgent.get(), observation, true);
+        }
+
         // 9. Execute.
         Outcome executed = step.execute(plan, observation, true);
         // 10. Publish.

@@ -118,6 +118,16 @@ public final class Inquiries {
                                 .isPresent());
     }
 
+    /** Returns the cluster's part in each inquiry that has found it silent together with other clusters, whatever the verdict. */
+    synchronized List<Finding> shared(ClusterKey cluster, Instant now) {
+        return byMachine.values().stream()
+                .filter(inquiry -> inquiry.isShared() && inquiry.isSilent(cluster, now))
+                .flatMap(inquiry -> inquiry.suspicionOf(cluster).stream()
+                        .map(suspicion ->
+                                new Finding(suspicion, inquiry.verdict(suspicion, now), inquiry.silence(now))))
+                .toList();
+    }
+
     /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {
         List<Finding> findings = new ArrayList<>();

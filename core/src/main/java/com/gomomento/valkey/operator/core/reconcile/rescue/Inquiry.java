@@ -105,6 +105,10 @@ final class Inquiry {
         knockedAt.remove(cluster);
     }
 
+    boolean isShared() {
+        return suspicions.size() > 1;
+    }
+
     boolean isOver() {
         return suspicions.isEmpty() || knocks >= MOST_KNOCKS;
     }

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
+import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
@@ -114,6 +115,14 @@ public final class NodeWatch {
                 && replicas.stream()
                         .allMatch(replica ->
                                 Guards.misses(replica, replica.self().primary().orElseThrow()));
+    }
+
+    /** Returns the part of the plan that can't wait while other clusters need a failover, too; empty if the whole plan runs. */
+    public Optional<Plan> urgentPart(Plan plan, Observation seen) {
+        return inquiries.stream()
+                .flatMap(running -> running.shared(key, clock.instant()).stream())
+                .flatMap(part -> Triage.of(plan, seen, part.suspicion(), part.silence()).stream())
+                .findFirst();
     }
 
     List<Inquiries.Finding> findings() {

@@ -8,16 +8,20 @@ import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Planning;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +68,7 @@ class NodeLossesTest {
                 new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), "9.1.2", Math.max(1, shards), 1, reach);
         World world = new World(new Scenario(seed, 1, 3, List.of(cluster), List.of(), OVER_AT), false, program);
         world.timeline().after(FAULT_AT, () -> {
-            Stage stage = stage(world);
+            Stage stage = stages(world).findFirst().orElseThrow();
             Server replica = stage.server(stage.replica());
             world.invariants().faultAhead();
             fault.accept(stage);
@@ -80,7 +84,7 @@ class NodeLossesTest {
         return world;
     }
 
-    private static Stage stage(World world) {
+    private static Stream<Stage> stages(World world) {
         List<Machines.Container> all = world.machines().containers();
         Function<Machines.Container, Server> server =
                 container -> world.network().at(container.ip()).orElseThrow();
@@ -88,9 +92,7 @@ class NodeLossesTest {
                 .flatMap(primary -> all.stream()
                         .filter(replica -> server.apply(replica).inSyncWith(server.apply(primary))
                                 && !replica.machine().equals(primary.machine()))
-                        .map(replica -> new Stage(world, primary, replica)))
-                .findFirst()
-                .orElseThrow();
+                        .map(replica -> new Stage(world, primary, replica)));
     }
 
     private static void kill(Stage stage) {
@@ -105,6 +107,48 @@ class NodeLossesTest {
     @CsvSource({"0, 4000, 5800", "1, 4000, 5800", "2, 4000, 5800", "3, 2000, 4000"})
     void aDeadNodeCostsSeconds(int shards, long least, long most) {
         assertThat(promotion(1, shards, NodeLossesTest::kill).orElseThrow()).isBetween(least, most);
+    }
+
+    @Test
+    void clustersThatLoseTheirPrimariesTogetherWriteNoStatusBeforeTheirFailovers() {
+        List<Scenario.ClusterPlan> clusters = Stream.of("a", "b", "c", "d")
+                .map(name -> new Scenario.ClusterPlan(new ClusterKey("shop", name), "9.1.2", 1, 1, Reach.STANDALONE))
+                .toList();
+        World world = new World(new Scenario(1, 1, 3, clusters, List.of(), OVER_AT), false);
+        List<Stage> lost = new ArrayList<>();
+        List<Long> statuses = new ArrayList<>();
+        world.timeline().after(FAULT_AT, () -> {
+            stages(world)
+                    .collect(Collectors.groupingBy(
+                            stage -> stage.primary().machine(), TreeMap::new, Collectors.toList()))
+                    .values()
+                    .stream()
+                    .max(Comparator.comparingInt(List::size))
+                    .ifPresent(lost::addAll);
+            world.invariants().faultAhead();
+            kill(lost.getFirst());
+            world.api().listen(change -> {
+                if (change.object().key().kind() == Kind.CLUSTER
+                        && lost.stream()
+                                .anyMatch(stage -> stage.primary()
+                                        .pod()
+                                        .name()
+                                        .startsWith(change.object().key().name() + "-"))) {
+                    statuses.add(world.timeline().nowMillis() - FAULT_AT);
+                }
+            });
+        });
+        world.timeline()
+                .after(
+                        FAULT_AT + 5_800,
+                        () -> assertThat(lost)
+                                .allMatch(stage -> !stage.server(stage.replica())
+                                        .ownSlots()
+                                        .isEmpty()));
+
+        assertThat(Course.run(world).violation()).isEmpty();
+        assertThat(lost).hasSizeGreaterThan(1);
+        assertThat(statuses).isNotEmpty().noneMatch(at -> at > 2_500 && at < 4_000);
     }
 
     @Test

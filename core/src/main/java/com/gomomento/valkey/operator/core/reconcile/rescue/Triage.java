@@ -1,0 +1,70 @@
+package com.gomomento.valkey.operator.core.reconcile.rescue;
+
+import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.VolumeAction;
+import com.gomomento.valkey.operator.core.reconcile.step.Observations;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Cuts a plan down to its failover while many clusters lose their primaries with one Kubernetes node. Each failover needs two calls to the
+ * API server. They would wait for seconds behind the statuses, labels and budgets that all these clusters write at the same time.
+ *
+ * <p>An action that is left out is like one that has failed, and the next plan has it again.
+ */
+final class Triage {
+    /** The evidence is complete this long after {@code silenceSeconds}, or the fast path does not apply. */
+    private static final Duration GATHERING = Duration.ofSeconds(2);
+
+    /** The inquiry wakes the cluster. Only a replica that misses its primary late needs another look. */
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    private Triage() {}
+
+    /** Returns the part of the plan to run now; empty if the whole plan runs. The inquiry has seen {@code silence} so far. */
+    static Optional<Plan> of(Plan plan, Observation seen, Suspicion suspicion, Duration silence) {
+        List<Reachable> heirs = Observations.answering(seen.reports()).entrySet().stream()
+                .filter(server -> isOfShard(server.getKey(), suspicion, seen))
+                .map(Map.Entry::getValue)
+                .toList();
+        if (heirs.isEmpty()
+                || heirs.stream().anyMatch(server -> !server.self().slots().isEmpty())) {
+            return Optional.empty();
+        }
+        boolean gathering =
+                silence.compareTo(suspicion.policy().beforeTakeover().plus(GATHERING)) < 0;
+        if (!gathering && plan.actions().stream().noneMatch(action -> isFailover(action, suspicion))) {
+            return Optional.empty();
+        }
+        // Commands cost the API server nothing, and volumes must note an heir before it is promoted.
+        List<Action> urgent = plan.actions().stream()
+                .filter(action -> isFailover(action, suspicion)
+                        || action instanceof ValkeyAction
+                        || action instanceof VolumeAction)
+                .toList();
+        Duration again = Collections.min(List.of(POLL, plan.requeueAfter()));
+        return Optional.of(
+                new Plan(urgent, plan.status(), again, plan.reasons(), plan.events(), plan.ledger(), plan.nextSteps()));
+    }
+
+    private static boolean isOfShard(NodeName name, Suspicion suspicion, Observation seen) {
+        PodView pod = seen.kubernetes().pods().get(name);
+        return pod != null && pod.shard().equals(suspicion.primary().shard());
+    }
+
+    private static boolean isFailover(Action action, Suspicion suspicion) {
+        return action instanceof ValkeyAction.Failover
+                || (action instanceof KubernetesAction.DeletePod deletion
+                        && suspicion.pods().stream().anyMatch(pod -> pod.name().equals(deletion.name())));
+    }
+}

@@ -86,6 +86,8 @@ public record Ledger(
      */
     private static final Duration SET_BACK = Duration.ofMinutes(1);
 
+    private static final Duration HEARTBEAT = Duration.ofSeconds(30);
+
     /**
      * Returns what still holds for the cluster with this UID at {@code now}. The ledger of a deleted cluster of the same name is dropped,
      * with its spec and its users. If the clock was set back, no remembered time holds. Otherwise the planner
@@ -320,6 +322,12 @@ public record Ledger(
         next.cluster = cluster;
         next.lastGood = lastGood;
         return next.build();
+    }
+
+    /** Returns this ledger after the heartbeat that was due. A late heartbeat does not delay the next one, unless that is late, too. */
+    public Ledger afterHeartbeat(Instant now) {
+        Instant next = nextHeartbeat.plus(HEARTBEAT);
+        return withSaid(said, next.isAfter(now) ? next : now.plus(HEARTBEAT));
     }
 
     /** Returns this ledger after a step that did nothing but report. */

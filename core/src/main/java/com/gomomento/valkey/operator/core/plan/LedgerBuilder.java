@@ -92,11 +92,6 @@ public final class LedgerBuilder {
         return this;
     }
 
-    public LedgerBuilder nextHeartbeat(Instant value) {
-        nextHeartbeat = value;
-        return this;
-    }
-
     public LedgerBuilder disowned(Optional<Ledger.Disowned> value) {
         disowned = value;
         return this;

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
-import com.gomomento.valkey.operator.core.plan.status.Heartbeat;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.reconcile.step.SteadyReports;
@@ -114,9 +113,7 @@ public final class Rest {
             return ledger;
         }
         settled.orElseThrow().said().forEach(journal::record);
-        return ledger.toBuilder()
-                .nextHeartbeat(Heartbeat.after(ledger.nextHeartbeat(), now))
-                .build();
+        return ledger.afterHeartbeat(now);
     }
 
     /** Returns what the last plan has seen, if this step needs nothing new but the servers' answers. */

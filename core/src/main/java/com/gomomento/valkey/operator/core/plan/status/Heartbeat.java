@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.port.Journal;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -20,8 +19,6 @@ import java.util.Optional;
  * @param next when the next ones are due
  */
 public record Heartbeat(boolean due, Instant next) {
-
-    private static final Duration EVERY = Duration.ofSeconds(30);
 
     private static final String TARGET = "operator.controller";
 
@@ -48,14 +45,9 @@ public record Heartbeat(boolean due, Instant next) {
                         status.shards(),
                         "nodes",
                         status.nodes().size()));
-        Instant next = after(due, now);
+        Instant next = ledger.afterHeartbeat(now).nextHeartbeat();
         draft.wakeBy(next);
         return new Heartbeat(true, next);
-    }
-
-    /** Returns when the heartbeat after this one is due. A late heartbeat does not delay the next one, unless that is late, too. */
-    public static Instant after(Instant due, Instant now) {
-        return due.plus(EVERY).isAfter(now) ? due.plus(EVERY) : now.plus(EVERY);
     }
 
     /** Logs why the cluster differs from its spec, if signs of life are due and the last step saw it as well. */

@@ -24,13 +24,18 @@ class NodeLossIT {
                 .filter(pod -> !isBesideTheOperator(pod, scenario))
                 .findFirst()
                 .orElseThrow();
+        Pod heir = shop.member(ValkeyClusterHandle.shardOf(lost), false);
         String node = lost.getSpec().getNodeName();
 
         try (Writer writer = shop.startWriter()) {
             writer.excuse(lost);
             scenario.bench().machines().kill(node);
             try {
-                shop.awaitEvent("FailedOver", LIMIT);
+                // An Event would not tell, because the primaries may have been spread by a failover before.
+                Patience.until(
+                        LIMIT,
+                        "the replica to be elected",
+                        () -> shop.view(heir).self().isPrimary());
             } finally {
                 scenario.bench().machines().start(node);
             }

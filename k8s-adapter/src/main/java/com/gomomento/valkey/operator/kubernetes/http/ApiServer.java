@@ -199,13 +199,22 @@ public final class ApiServer implements AutoCloseable {
                 .build();
         Matcher namespace = NAMESPACE.matcher(path);
         try {
-            return turns.take(namespace.find() ? namespace.group(1) : "", deadline, () -> exchange(request, limits))
+            return turns.take(
+                            namespace.find() ? namespace.group(1) : "",
+                            isUrgent(request, path),
+                            deadline,
+                            () -> exchange(request, limits))
                     .orElseGet(() -> new Answer.NotSent("not sent, because " + CALLS_IN_FLIGHT + " other calls, or "
                             + CALLS_PER_NAMESPACE + " of this namespace, are still waiting for the API server"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Answer.Silence("interrupted");
         }
+    }
+
+    /** A failover waits for the deletion of a pod, and for an EndpointSlice. The evidence for any deletion grows stale while it waits. */
+    private static boolean isUrgent(HttpRequest request, String path) {
+        return request.method().equals("DELETE") || path.startsWith("/apis/discovery.k8s.io/");
     }
 
     private Answer exchange(HttpRequest request, DecodeLimits limits) throws InterruptedException {

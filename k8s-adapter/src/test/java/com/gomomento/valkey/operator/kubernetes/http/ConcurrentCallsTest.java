@@ -12,7 +12,11 @@ import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +44,52 @@ class ConcurrentCallsTest {
             assertThat(arrived.availablePermits()).isZero();
             slow.forEach(Thread::interrupt);
         }
+    }
+
+    @Test
+    void whatAFailoverNeedsPassesTheCallsThatWait() throws Exception {
+        Semaphore answers = new Semaphore(0);
+        BlockingQueue<String> arrived = new LinkedBlockingQueue<>();
+        try (FakeApiServer server = new FakeApiServer(exchange -> {
+                    arrived.add(exchange.getRequestMethod());
+                    answers.acquire();
+                    FakeApiServer.json(exchange, 200, "{}");
+                });
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
+            List<Runnable> calls = new ArrayList<>(Collections.nCopies(
+                    ApiServer.CALLS_PER_NAMESPACE + 5, () -> api.get(ResourceKind.POD.path("shop"))));
+            calls.add(() -> api.delete(ResourceKind.POD.path("shop") + "/old", Map.of()));
+            calls.add(() -> api.merge(ResourceKind.ENDPOINT_SLICE.path("shop") + "/primary", Map.of()));
+            for (Runnable call : calls) {
+                Thread caller = Thread.startVirtualThread(call);
+                while (caller.getState() != Thread.State.TIMED_WAITING) {
+                    Thread.sleep(1);
+                }
+            }
+            for (int i = 0; i < ApiServer.CALLS_PER_NAMESPACE; i++) {
+                assertThat(arrived.take()).isEqualTo("GET");
+            }
+
+            for (String next : List.of("DELETE", "PATCH", "GET")) {
+                answers.release();
+                assertThat(arrived.take()).isEqualTo(next);
+            }
+            answers.release(calls.size());
+        }
+    }
+
+    @Test
+    void aCallerThatGivesUpTakesNoTurnAlong() throws Exception {
+        Turns turns = new Turns(1);
+        assertThat(turns.acquire(false, 0)).isTrue();
+        assertThat(turns.acquire(true, 1)).isFalse();
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> turns.acquire(false, Long.MAX_VALUE)).isInstanceOf(InterruptedException.class);
+
+        turns.release();
+
+        assertThat(turns.acquire(false, 0)).isTrue();
+        assertThat(turns.acquire(false, 0)).isFalse();
     }
 
     @Test

@@ -214,10 +214,6 @@ final class ClusterStep {
         return nodes.urgentPart(plan, observation);
     }
 
-    Outcome exposeHangs(Observation observation, Outcome outcome) {
-        return new Outcome(urgent.exposeHangs(outcome.ledger(), observation), outcome.requeueAfter(), false);
-    }
-
     Outcome moveData(Plan plan, Observation observation, Outcome outcome) {
         Ledger after = outcome.ledger();
         List<BackupAction> actions = cluster.published()
@@ -245,6 +241,7 @@ final class ClusterStep {
                 ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
                         .run(plan, plannedAt)
                 : new Results(new LinkedHashMap<>());
-        return new Outcome(results.noteIn(plan.ledger(), context.now()), results.requeue(plan.requeueAfter()), false);
+        Ledger noted = results.noteIn(plan.ledger(), context.now());
+        return new Outcome(urgent.exposeHangs(noted, observation), results.requeue(plan.requeueAfter()), false);
     }
 }

@@ -103,15 +103,12 @@ record Phases(
             return step.execute(urgent.get(), observation, true);
         }
 
-        // 9. Execute.
+        // 9. Execute, and expose hangs to their kubelets.
         Outcome executed = step.execute(plan, observation, true);
         // 10. Publish.
         publish(cluster.declaration(), cluster.published(), plan);
-        // 11. Expose hangs to their kubelets.
-        Outcome exposed = step.exposeHangs(observation, executed);
-
-        // 12. Move data.
-        Outcome outcome = step.moveData(plan, observation, exposed);
+        // 11. Move data.
+        Outcome outcome = step.moveData(plan, observation, executed);
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {

@@ -99,6 +99,19 @@ class NodeLossTest {
     }
 
     @Test
+    void anOperatorThatHasHeardThePrimaryCountsItsSilence() {
+        Scene scene = Scene.active(1, 1);
+        scene.planAndRemember();
+        SceneNode lost = scene.node(0, 0);
+        lost.frozen().ready = false;
+        lost.unreadySince = Optional.of(scene.now.minusSeconds(10));
+        scene.node(0, 1).linkUp = false;
+        scene.node(0, 1).downSeconds = 34;
+
+        assertNobodyIsGivenUp(scene);
+    }
+
+    @Test
     void podsAreDeletedOnlyIfTooFewPrimariesAreLeftToVote() {
         Scene scene = Scene.active(3, 1);
         lose(scene.node(0, 0));

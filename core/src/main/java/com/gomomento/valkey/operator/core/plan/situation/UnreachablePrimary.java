@@ -39,10 +39,15 @@ public final class UnreachablePrimary {
         return isLongGone(primary, situation) ? Duration.ZERO : policy.beforeTakeover();
     }
 
-    /** True if Kubernetes and all replicas have missed a primary for so long that an operator which has just started need not count anew. */
+    /**
+     * True if Kubernetes and all replicas have missed a primary for so long that an operator which has just started need not count anew. An
+     * operator that has heard the primary must count, because clients may have reached it for just as long.
+     */
     private static boolean isLongGone(Member primary, Situation situation) {
         Duration silence = situation.spec().failover().beforeTakeover();
-        return primary.pod()
+        boolean wasHeard = situation.ledger().memory().containsKey(primary.name());
+        return !wasHeard
+                && primary.pod()
                         .flatMap(PodView::unreadySince)
                         .filter(since -> !situation.isRecent(since, silence))
                         .isPresent()

@@ -34,6 +34,9 @@ public final class Inquiries {
     /** A cluster's pods on a Kubernetes node that is lost, and has been silent for this long. */
     record Finding(Suspicion suspicion, Inquiry.Verdict verdict, Duration silence) {}
 
+    /** A cluster's pods on a Kubernetes node that has been silent for this long, and may not be lost. */
+    record Part(Suspicion suspicion, Duration silence) {}
+
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
         this.port = port;
@@ -118,13 +121,12 @@ public final class Inquiries {
                                 .isPresent());
     }
 
-    /** Returns the cluster's part in each inquiry that has found it silent together with other clusters, whatever the verdict. */
-    synchronized List<Finding> shared(ClusterKey cluster, Instant now) {
+    /** Returns the cluster's part in each inquiry that has found it silent together with other clusters. */
+    synchronized List<Part> shared(ClusterKey cluster, Instant now) {
         return byMachine.values().stream()
                 .filter(inquiry -> inquiry.isShared() && inquiry.isSilent(cluster, now))
                 .flatMap(inquiry -> inquiry.suspicionOf(cluster).stream()
-                        .map(suspicion ->
-                                new Finding(suspicion, inquiry.verdict(suspicion, now), inquiry.silence(now))))
+                        .map(suspicion -> new Part(suspicion, inquiry.silence(now))))
                 .toList();
     }
 

@@ -26,6 +26,9 @@ final class Triage {
     /** The evidence is complete this long after {@code silenceSeconds}, or the fast path does not apply. */
     private static final Duration GATHERING = Duration.ofSeconds(2);
 
+    /** If a failover has not succeeded this long after {@code silenceSeconds}, users need the status more than others need the API server. */
+    private static final Duration LONGEST = Duration.ofSeconds(20);
+
     /** The inquiry wakes the cluster. Only a replica that misses its primary late needs another look. */
     private static final Duration POLL = Duration.ofMillis(500);
 
@@ -41,9 +44,8 @@ final class Triage {
                 || heirs.stream().anyMatch(server -> !server.self().slots().isEmpty())) {
             return Optional.empty();
         }
-        boolean gathering =
-                silence.compareTo(suspicion.policy().beforeTakeover().plus(GATHERING)) < 0;
-        if (!gathering && plan.actions().stream().noneMatch(action -> isFailover(action, suspicion))) {
+        boolean failsOver = plan.actions().stream().anyMatch(action -> isFailover(action, suspicion));
+        if (silence.compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : GATHERING)) >= 0) {
             return Optional.empty();
         }
         // Commands cost the API server nothing, and volumes must note an heir before it is promoted.

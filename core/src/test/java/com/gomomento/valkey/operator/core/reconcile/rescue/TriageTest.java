@@ -39,7 +39,7 @@ class TriageTest {
     }
 
     @Test
-    void theFailoverRunsAloneHoweverLateItIs() {
+    void aLateFailoverRunsAloneButNotForEver() {
         primary.answers = false;
         primary.details = primary.details.withNodeSilence(Duration.ofSeconds(20));
         replica.pingOverdueSeconds = 19;
@@ -47,6 +47,7 @@ class TriageTest {
 
         primary.terminating = true;
         assertThat(after(20).orElseThrow().actions()).singleElement().isInstanceOf(ValkeyAction.Failover.class);
+        assertThat(after(24)).isEmpty();
     }
 
     @Test

@@ -116,10 +116,12 @@ class OwnedWriterTest {
     }
 
     /**
-     * Otherwise the deletion would be repeated with the old version four times a second, until the watch works again.
+     * Otherwise a deletion would be repeated with the old version four times a second, until the watch works again. The final check of
+     * pending pods relies on it after a patch.
      */
-    @Test
-    void aPodThatHasChangedIsReadAgainAndNotDeleted() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPodThatHasChangedIsReadAgainAndNotWritten(boolean deletion) throws Exception {
         KubeObject changed = stored("9", "port 6379\n");
         FakeApiServer.Script script = exchange -> {
             boolean read = exchange.getRequestMethod().equals("GET");
@@ -134,8 +136,10 @@ class OwnedWriterTest {
         mirror.pods.written(configMap(), System.nanoTime());
         try (FakeApiServer server = new FakeApiServer(script);
                 ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
-            ActionResult result =
-                    new OwnedWriter(api, mirror).deleteUnchanged(ResourceKind.POD, NAME, "u1", "5", Map.of());
+            OwnedWriter writer = new OwnedWriter(api, mirror);
+            ActionResult result = deletion
+                    ? writer.deleteUnchanged(ResourceKind.POD, NAME, "u1", "5", Map.of())
+                    : writer.mergeUnlessOvertaken(ResourceKind.POD, NAME, "", Map.of("resourceVersion", "5"), Map.of());
 
             assertThat(result).isEqualTo(new ActionResult.AlreadyDone());
             assertThat(mirror.pods.get(NAME)).map(Cached::resourceVersion).contains("9");

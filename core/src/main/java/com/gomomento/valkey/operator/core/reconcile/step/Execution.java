@@ -146,7 +146,7 @@ public final class Execution {
 
     private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
-        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, this::isStillPending));
+        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, this::areStillPending));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
@@ -158,12 +158,18 @@ public final class Execution {
         }
     }
 
-    /** A patch that sets nothing has no effect. If the pod has another version by now, it is refused, and the adapter reads the pod again. */
-    private boolean isStillPending(PodView pod) {
-        var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
-        return !(kubernetes.markIfUnchanged(cluster, nothing, pod.version()) instanceof ActionResult.Unknown)
-                && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
-                && now.view().pods().getOrDefault(pod.name(), pod).phase() == PodView.Phase.PENDING;
+    /** A patch that sets nothing has no effect. If a pod has another version by now, it is refused, and the adapter reads the pod again. */
+    private boolean areStillPending(List<PodView> pods) {
+        for (PodView pod : pods) {
+            var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
+            if (kubernetes.markIfUnchanged(cluster, nothing, pod.version()) instanceof ActionResult.Unknown) {
+                return false;
+            }
+        }
+        return kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
+                && pods.stream()
+                        .allMatch(pod ->
+                                now.view().pods().getOrDefault(pod.name(), pod).phase() == PodView.Phase.PENDING);
     }
 
     private void collect(List<? extends Action> actions, List<ActionResult> outcomes) {

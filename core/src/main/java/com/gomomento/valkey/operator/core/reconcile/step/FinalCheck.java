@@ -138,18 +138,19 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
      * Returns the commands that claim slots which another node has by now, or may have. These are all claims, if a server has
      * fallen silent since the step was planned, or if a pod that was pending may have started.
      *
-     * @param isStillPending asks the API server about a pod
+     * @param areStillPending asks the API server about pods
      */
-    List<ValkeyAction> lateClaims(List<ValkeyAction> commands, Predicate<PodView> isStillPending) {
+    List<ValkeyAction> lateClaims(List<ValkeyAction> commands, Predicate<List<PodView>> areStillPending) {
         List<ValkeyAction> claims = commands.stream()
                 .filter(ValkeyAction.ClaimSlots.class::isInstance)
                 .toList();
         if (claims.isEmpty()) {
             return claims;
         }
-        if (!observation.kubernetes().pods().values().stream()
+        List<PodView> pending = observation.kubernetes().pods().values().stream()
                 .filter(pod -> pod.phase() == PodView.Phase.PENDING)
-                .allMatch(isStillPending)) {
+                .toList();
+        if (!pending.isEmpty() && !areStillPending.test(pending)) {
             return claims;
         }
         List<Target> heard = targets.values().stream()

@@ -265,9 +265,13 @@ class FinalCheckTest {
         FinalCheck check = new FinalCheck(scene.observation(), new TreeMap<>(), servers(owning(SlotSet.EMPTY)));
         NodeName pending = scene.node(0, 1).name;
 
-        assertThat(check.lateClaims(List.of(CLAIM), pod -> !pod.name().equals(pending)))
+        assertThat(check.lateClaims(
+                        List.of(CLAIM),
+                        pods -> pods.stream().noneMatch(pod -> pod.name().equals(pending))))
                 .containsExactly(CLAIM);
-        assertThat(check.lateClaims(List.of(CLAIM), pod -> pod.name().equals(pending)))
+        assertThat(check.lateClaims(
+                        List.of(CLAIM),
+                        pods -> pods.stream().allMatch(pod -> pod.name().equals(pending))))
                 .isEmpty();
     }
 

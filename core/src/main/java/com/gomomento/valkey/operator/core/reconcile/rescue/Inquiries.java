@@ -34,8 +34,8 @@ public final class Inquiries {
     /** A cluster's pods on a Kubernetes node that is lost, and has been silent for this long. */
     record Finding(Suspicion suspicion, Inquiry.Verdict verdict, Duration silence) {}
 
-    /** A cluster's pods on a Kubernetes node that has been silent for this long, and may not be lost. */
-    record Part(Suspicion suspicion, Duration silence) {}
+    /** A cluster's pods on a Kubernetes node that has been silent for this long, and may not be lost. So many other clusters share it. */
+    record Part(Suspicion suspicion, Duration silence, int others) {}
 
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
@@ -121,12 +121,12 @@ public final class Inquiries {
                                 .isPresent());
     }
 
-    /** Returns the cluster's part in each inquiry that has found it silent together with other clusters. */
+    /** Returns the cluster's part in each inquiry that has found it silent together with other clusters, even if the last knock is late. */
     synchronized List<Part> shared(ClusterKey cluster, Instant now) {
         return byMachine.values().stream()
-                .filter(inquiry -> inquiry.isShared() && inquiry.isSilent(cluster, now))
+                .filter(inquiry -> inquiry.others(cluster) > 0)
                 .flatMap(inquiry -> inquiry.suspicionOf(cluster).stream()
-                        .map(suspicion -> new Part(suspicion, inquiry.silence(now))))
+                        .map(suspicion -> new Part(suspicion, inquiry.silence(now), inquiry.others(cluster))))
                 .toList();
     }
 

@@ -105,8 +105,9 @@ final class Inquiry {
         knockedAt.remove(cluster);
     }
 
-    boolean isShared() {
-        return suspicions.size() > 1;
+    /** Returns how many other clusters are in the inquiry; 0 until this cluster's own pods have left a knock unanswered. */
+    int others(ClusterKey cluster) {
+        return knockedAt.contains(cluster) ? suspicions.size() - 1 : 0;
     }
 
     boolean isOver() {

@@ -121,7 +121,7 @@ public final class NodeWatch {
     public Optional<Plan> urgentPart(Plan plan, Observation seen) {
         return inquiries.stream()
                 .flatMap(running -> running.shared(key, clock.instant()).stream())
-                .flatMap(part -> Triage.of(plan, seen, part.suspicion(), part.silence()).stream())
+                .flatMap(part -> Triage.of(plan, seen, part).stream())
                 .findFirst();
     }
 

@@ -26,6 +26,9 @@ final class Triage {
     /** The evidence is complete this long after {@code silenceSeconds}, or the fast path does not apply. */
     private static final Duration GATHERING = Duration.ofSeconds(2);
 
+    /** The steps of many clusters delay each other's evidence. A whole plan would then wait behind all their failovers, and its own with it. */
+    private static final Duration FOR_EACH_OTHER = Duration.ofMillis(100);
+
     /** If a failover has not succeeded this long after {@code silenceSeconds}, users need the status more than others need the API server. */
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
@@ -34,8 +37,9 @@ final class Triage {
 
     private Triage() {}
 
-    /** Returns the part of the plan to run now; empty if the whole plan runs. The inquiry has seen {@code silence} so far. */
-    static Optional<Plan> of(Plan plan, Observation seen, Suspicion suspicion, Duration silence) {
+    /** Returns the part of the plan to run now; empty if the whole plan runs. */
+    static Optional<Plan> of(Plan plan, Observation seen, Inquiries.Part part) {
+        Suspicion suspicion = part.suspicion();
         List<Reachable> heirs = Observations.answering(seen.reports()).entrySet().stream()
                 .filter(server -> isOfShard(server.getKey(), suspicion, seen))
                 .map(Map.Entry::getValue)
@@ -45,7 +49,9 @@ final class Triage {
             return Optional.empty();
         }
         boolean failsOver = plan.actions().stream().anyMatch(action -> isFailover(action, suspicion));
-        if (silence.compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : GATHERING)) >= 0) {
+        Duration gathering =
+                Collections.min(List.of(LONGEST, GATHERING.plus(FOR_EACH_OTHER.multipliedBy(part.others() - 1L))));
+        if (part.silence().compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : gathering)) >= 0) {
             return Optional.empty();
         }
         // Commands cost the API server nothing, and volumes must note an heir before it is promoted.

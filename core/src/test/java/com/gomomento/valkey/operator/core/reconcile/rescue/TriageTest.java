@@ -21,12 +21,14 @@ class TriageTest {
     private final SceneNode primary = scene.node(0, 0);
     private final SceneNode replica = scene.node(0, 1);
 
+    private int others = 1;
+
     private Optional<Plan> after(int seconds) {
         Observation seen = scene.observation();
         Target server = new Target(primary.name, primary.ip, 6379, SecretText.of("secret"));
         Suspicion suspicion = Suspicion.of(Scene.KEY, FailoverPolicy.DEFAULT, seen.kubernetes(), primary.name, server)
                 .orElseThrow();
-        return Triage.of(scene.plan(), seen, suspicion, Duration.ofSeconds(seconds));
+        return Triage.of(scene.plan(), seen, new Inquiries.Part(suspicion, Duration.ofSeconds(seconds), others));
     }
 
     @Test
@@ -36,6 +38,10 @@ class TriageTest {
         assertThat(scene.plan().actions()).isNotEmpty();
         assertThat(after(5).orElseThrow().actions()).isEmpty();
         assertThat(after(6)).isEmpty();
+
+        others = 101;
+        assertThat(after(15)).isPresent();
+        assertThat(after(16)).isEmpty();
     }
 
     @Test

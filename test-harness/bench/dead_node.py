@@ -1,27 +1,37 @@
 """The silent death of a Kubernetes node under a primary."""
 import contextlib
-import signal
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
 
 from ground import DEV, Connection, kubectl, objects
-from load import Cluster, send
+from load import Cluster
+
+TAINT = "example.com/no-operator"
+FIRST_STEPS_SECONDS = 8
 
 
 def away_from_the_operator(cluster: Cluster, primary: Callable[[Cluster], dict]) -> dict:
-    """Returns the primary's pod. It fails over until it runs on another Kubernetes node than the operator."""
-    operators = {pod["spec"]["nodeName"] for pod in objects("valkey-operator", "pods")}
-    for _ in range(5):
-        pod = primary(cluster)
-        if pod["spec"]["nodeName"] not in operators:
-            return pod
-        send([pod], signal.SIGKILL)
-        while any(other["metadata"]["uid"] == pod["metadata"]["uid"] for other in cluster.pods()):
-            time.sleep(0.5)
-        cluster.healthy()
-    sys.exit("each new primary runs on the operator's Kubernetes node")
+    """Returns the primary's pod, after moving the operator if it runs on the same Kubernetes node."""
+    pod = primary(cluster)
+    node = pod["spec"]["nodeName"]
+    if any(operator["spec"]["nodeName"] == node for operator in objects("valkey-operator", "pods")):
+        with kept_off([node]):
+            kubectl("delete", "-n", "valkey-operator", "pods", f"--field-selector=spec.nodeName={node}")
+            kubectl("rollout", "status", "-n", "valkey-operator", "deployment/valkey-operator")
+        time.sleep(FIRST_STEPS_SECONDS)
+    return pod
+
+
+@contextlib.contextmanager
+def kept_off(nodes: list[str]) -> Iterator[None]:
+    """Keeps new pods off these Kubernetes nodes. The operator would take a cordon for a drain, and move the clusters' pods."""
+    kubectl("taint", "--overwrite", "nodes", *nodes, f"{TAINT}:NoSchedule")
+    try:
+        yield
+    finally:
+        kubectl("taint", "nodes", *nodes, f"{TAINT}-")
 
 
 @contextlib.contextmanager

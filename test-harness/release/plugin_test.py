@@ -19,6 +19,7 @@ case $* in
         [ "$(wc -l <reads)" = 1 ] || sed -i 1d reads
         [ "$answer" != away ] && printf %s "$answer" ;;
     *"get valkeybackups"*) cat backups ;;
+    *"get deployments"*) cat deployments ;;
     *"get persistentvolumeclaims"*) cat claims ;;
     *create*) cat >created ;;
 esac
@@ -139,6 +140,34 @@ class Plugin(unittest.TestCase):
     def test_status_does_not_repeat_a_message(self) -> None:
         self.given({}, {"message": "a pod is Pending; a file is damaged", "restore": {"state": "Failed", "message": "a file is damaged"}})
         self.assertEqual(["a pod is Pending; a file is damaged", "Restore: Failed"], self.run_plugin("status", "orders")[1:3])
+
+    def test_no_health_is_reported_that_the_pods_contradict(self) -> None:
+        def pod(ready: str, more: Tree) -> Tree:
+            return {"kind": "Pod", "metadata": OWNED | {"name": "orders-f0000", "labels": {"app.kubernetes.io/name": "valkey"}} | more,
+                    "status": {"conditions": [{"type": "Ready", "status": ready}]}}
+
+        status: Tree = {"state": "Active", "ready": "1/1"}
+        for command in "status", "explain":
+            for pods in [], [pod("False", {})], [pod("True", {"deletionTimestamp": "03:00"})]:
+                self.given({}, status, *pods)
+                self.assertEqual("shop/orders has 0 of its pods ready, although its status still says Active, 1/1 pods ready",
+                                 self.run_plugin(command, "orders")[0])
+            self.given({}, status, pod("True", {}))
+            self.assertEqual("shop/orders is Active, 1/1 pods ready", self.run_plugin(command, "orders")[0])
+
+    def test_a_status_that_nobody_keeps_is_called_old(self) -> None:
+        self.given({}, {}, {"kind": "ValkeyNode", "metadata": OWNED | {"name": "orders-f0000"}, "spec": {"shard": 0},
+                            "status": {"utilization": {"sampledAt": "2020-01-01T03:00:00.5Z"}}})
+        self.assertIn("No pod has been sampled since 2020-01-01T03:00:00.5Z", self.run_plugin("explain", "orders")[1])
+        self.assertEqual([], self.run_plugin("explain", "orders", "-f", str(self.folder / "objects"))[1:])
+        (self.folder / "deployments").write_text(json.dumps({"items": [{"status": {"replicas": 1}}]}))
+        self.assertEqual("No operator runs, so the status is old and nothing is repaired.", self.run_plugin("status", "orders")[1])
+
+    def test_cli_asks_for_the_password_of_a_user(self) -> None:
+        self.given({}, {"nodes": [{"name": "orders-f0000", "ready": True}]})
+        for words, asks in (("--user", "shop", "ping"), True), (("--user", "shop", "--pass", "secret"), False), (("ping",), False):
+            self.run_plugin("cli", "orders", "--", *words)
+            self.assertEqual(asks, "--askpass" in (self.folder / "calls").read_text().splitlines()[-1])
 
     def test_no_command_takes_the_mover_for_a_server(self) -> None:
         server = {"name": "orders-f0000", "shard": 0, "role": "primary", "ready": True}

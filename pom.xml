@@ -37,6 +37,7 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <fabric8.version>7.9.0</fabric8.version>
     <jackson.version>2.21.8</jackson.version>
+    <aircompressor.version>2.0.3</aircompressor.version>
     <aws.version>2.59.7</aws.version>
     <glide.version>2.3.1</glide.version>
     <!-- GLIDE holds native code. The image for arm64 is built with linux-aarch_64. -->

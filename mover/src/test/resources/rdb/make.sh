@@ -65,3 +65,5 @@ save redis-array
 start "$redis"
 cli vadd vectors values 2 0.5 1 element >/dev/null
 save redis-vector-set
+
+zstd --quiet --force redis-6.2.6.rdb

@@ -7,16 +7,25 @@ import com.gomomento.valkey.operator.core.model.SecretText;
 public enum MoverUser {
     /** Takes snapshots. It can't write. Without {@code replconf}, a snapshot would go through the server's disk. */
     BACKUP("backup", "resetkeys resetchannels -@all +psync +replconf +info +cluster|nodes"),
-    /** Fills servers from files. It can't read a key. */
-    RESTORE(
-            "restore",
-            "resetkeys resetchannels ~* -@all +restore +flushall +select +wait +info +cluster|nodes +config|get"
-                    + " +module|list +function|load +function|flush"),
+    /** Fills the servers of a new cluster from files. Append-only files are replayed like an import. See also {@link #REFILL_RIGHTS}. */
+    RESTORE("restore", MoverUser.REPLAY),
+
     /** Repeats the writes of another server. */
-    IMPORT(
-            "import",
-            "resetkeys resetchannels ~* -@all +@write +dump +pexpiretime +scan +pfcount +select +wait +info +ping +cluster|nodes +command"
-                    + " +config|get +config|set +module|list +client");
+    IMPORT("import", MoverUser.REPLAY);
+
+    /**
+     * The rights of {@link #RESTORE} on a server that may hold live keys of other slots. It can't flush, and can read only the keys in which it
+     * builds large values.
+     */
+    public static final String REFILL_RIGHTS =
+            "resetkeys resetchannels ~* -@all +restore +select +wait +info +cluster|nodes +config|get"
+                    + " +module|list +function|load"
+                    + " (~{*}mover-scratch:* -@all +@hash +@set +@sortedset +@list +@stream +setrange +pexpire +pexpireat +persist +unlink)"
+                    + " (~{*}mover-scratch:* %W~* -@all +renamenx)";
+
+    private static final String REPLAY =
+            "resetkeys resetchannels ~* -@all +@write +dump +pexpiretime +scan +pfcount +select +wait +info +ping"
+                    + " +cluster|nodes +command +config|get +config|set +module|list +client";
 
     private final String purpose;
     private final String rights;

@@ -57,13 +57,16 @@ class MoverTest {
     }
 
     @Test
-    void aBackupCannotWriteAndARestoreCannotRead() {
+    void aBackupCannotWriteAndARefillCannotReadOrFlush() {
         assertThat(MoverUser.BACKUP.rights().split(" ", -1))
                 .contains("resetkeys", "-@all", "+psync")
                 .noneMatch(rule -> rule.startsWith("~") || rule.startsWith("+@"));
-        assertThat(MoverUser.RESTORE.rights().split(" ", -1))
+        List<String> selectors = List.of(MoverUser.REFILL_RIGHTS.split(" \\(", -1));
+        assertThat(selectors.subList(1, selectors.size()))
+                .allMatch(rules -> rules.matches("~\\{\\*}mover-scratch:\\*( %W~\\*)? [^~]*"));
+        assertThat(selectors.getFirst().split(" ", -1))
                 .contains("-@all", "+restore")
-                .doesNotContain("+get", "+dump", "+scan", "+psync")
+                .doesNotContain("+get", "+dump", "+scan", "+psync", "+flushall", "+function|flush")
                 .noneMatch(rule -> rule.startsWith("+@"));
     }
 

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.imports;
 
+import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,14 +13,97 @@ import java.util.function.IntFunction;
  */
 final class CommandRewriter {
     private static final Set<String> COMPARISONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE");
+    private static final Set<String> CONDITIONS_OF_HSETEX = Set.of("KEEPTTL", "FNX", "FXX", "NX", "XX");
 
     private CommandRewriter() {}
 
-    /** Removes the comparison options of {@code SET}, which only some servers understand. */
-    static Command plain(Command command) {
-        if (!command.name().equals("SET") || command.size() <= 4) {
-            return command;
+    /** Returns the command without what only some servers understand, if the target can do without that. */
+    static Command plain(Command command, CommandTable target) {
+        return switch (command.name()) {
+            case "SET" -> command.size() > 4 ? withoutComparison(command) : command;
+            case "XADD", "XTRIM" -> withPlainTrimming(command);
+            case "XDELEX" -> asXdel(command);
+            case "HGETDEL" -> withArguments("HDEL", command, 4);
+            case "HSETEX" -> target.has("HSETEX") ? command : asHset(command);
+            default -> command;
+        };
+    }
+
+    /**
+     * A primary replicates {@code ~} as {@code =} with the length that it has reached. It leaves {@code LIMIT} in, which a server then takes only
+     * from its own primary. Valkey has no memory of idempotent producers, and always trims as {@code KEEPREF} does.
+     */
+    private static Command withPlainTrimming(Command command) {
+        List<byte[]> words = new ArrayList<>(command.from(0).subList(0, 2));
+        String references = "KEEPREF";
+        boolean trims = false;
+        int at = 2;
+        for (int size; (size = optionSize(command, at)) > 0; at += size) {
+            String option = command.keyword(at);
+            switch (option) {
+                case "MAXLEN", "MINID", "NOMKSTREAM" -> {
+                    trims |= size > 1;
+                    words.addAll(command.from(at).subList(0, size));
+                }
+                case "DELREF", "ACKED" -> references = option;
+                default -> {}
+            }
         }
+        if (trims && !references.equals("KEEPREF")) {
+            throw lacking(command, references);
+        }
+        words.addAll(command.from(at));
+        return words.size() == command.size() ? command : Command.of(words);
+    }
+
+    /** Returns how many words the option of {@code XADD} or {@code XTRIM} at this index has; 0 after the last option. */
+    private static int optionSize(Command command, int at) {
+        return switch (command.keyword(at)) {
+            case "NOMKSTREAM", "KEEPREF", "DELREF", "ACKED" -> 1;
+            case "LIMIT", "IDMPAUTO" -> 2;
+            case "IDMP" -> 3;
+            case "MAXLEN", "MINID" ->
+                command.keyword(at + 1).equals("=") || command.keyword(at + 1).equals("~") ? 3 : 2;
+            default -> 0;
+        };
+    }
+
+    private static Command asXdel(Command command) {
+        List<Object> words = new ArrayList<>(List.of("XDEL", command.word(1)));
+        for (int i = 2; i < command.size(); i++) {
+            switch (command.keyword(i)) {
+                case "DELREF", "ACKED" -> throw lacking(command, command.keyword(i));
+                case "IDS" -> i++;
+                case "KEEPREF" -> {}
+                default -> words.add(command.word(i));
+            }
+        }
+        return Command.of(words);
+    }
+
+    /** Redis replicates {@code HINCRBYFLOAT} as {@code HSETEX} with {@code KEEPTTL}. On a server without that command, no field has a TTL to keep. */
+    private static Command asHset(Command command) {
+        int at = 2;
+        while (CONDITIONS_OF_HSETEX.contains(command.keyword(at))) {
+            at++;
+        }
+        return command.keyword(at).equals("FIELDS") && at + 2 + 2 * command.number(at + 1) == command.size()
+                ? withArguments("HSET", command, at + 2)
+                : command;
+    }
+
+    private static Command withArguments(String name, Command command, int first) {
+        List<Object> words = new ArrayList<>(List.of(name, command.word(1)));
+        words.addAll(command.from(first));
+        return Command.of(words);
+    }
+
+    private static Refusal lacking(Command command, String option) {
+        return new Refusal("the source ran " + command.name() + " with " + option
+                + ", which Valkey doesn't have; stop the application from using it");
+    }
+
+    private static Command withoutComparison(Command command) {
         List<byte[]> words = new ArrayList<>(command.from(0).subList(0, 3));
         for (int i = 3; i < command.size(); i++) {
             if (COMPARISONS.contains(command.keyword(i))) {

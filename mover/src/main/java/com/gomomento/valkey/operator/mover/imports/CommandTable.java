@@ -31,6 +31,10 @@ record CommandTable(Map<String, CommandTable.Keys> commands) {
         return new CommandTable(commands);
     }
 
+    boolean has(String name) {
+        return commands.containsKey(name);
+    }
+
     /** Returns the indexes of the keys. Other commands with movable keys, such as LMPOP, reach replicas as simpler ones. */
     int[] keys(Command command) {
         return switch (command.name()) {
@@ -48,6 +52,10 @@ record CommandTable(Map<String, CommandTable.Keys> commands) {
 
     private int[] fixed(Command command) {
         Keys keys = commands.get(command.name());
+        if (keys == null && command.name().matches("HP?EXPIRE(AT)?|HSETEX|HGETEX")) {
+            throw new Refusal(
+                    "the source gave a field of a hash a TTL, which the cluster's servers can't hold; use Valkey 9 or later");
+        }
         if (keys == null) {
             throw new Refusal("the source ran " + command.name() + ", which the cluster's servers don't have; use a"
                     + " version or module that has it, or stop the application from using it");

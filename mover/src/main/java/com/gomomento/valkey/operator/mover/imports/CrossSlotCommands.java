@@ -1,12 +1,10 @@
 package com.gomomento.valkey.operator.mover.imports;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import com.gomomento.valkey.operator.mover.wire.Reply;
+import com.gomomento.valkey.operator.mover.wire.ScratchKeys;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
@@ -14,12 +12,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.UUID;
 
 /** Gives a cluster the effect of a command whose keys are in several slots. No client can see the steps in between. */
 final class CrossSlotCommands {
     private final Target target;
-    private final String scratch = "import-scratch:" + UUID.randomUUID() + ":";
 
     /** A key as {@code DUMP} and {@code PEXPIRETIME} give it. */
     @SuppressWarnings("ArrayRecordComponent") // compared by sameAs
@@ -31,25 +27,6 @@ final class CrossSlotCommands {
         boolean sameAs(Copy other) {
             return expiresAt == other.expiresAt && Arrays.equals(payload, other.payload);
         }
-    }
-
-    /** Holds the table of hash tags, so that it is computed only at its first use. */
-    private static final class Tags {
-        /** For each slot, a number whose digits hash to it. */
-        static final int[] OF_SLOT = new int[SlotSet.COUNT];
-
-        static {
-            int missing = SlotSet.COUNT;
-            for (int tag = 1; missing > 0; tag++) {
-                int slot = KeySlot.of(Integer.toString(tag).getBytes(UTF_8));
-                if (OF_SLOT[slot] == 0) {
-                    OF_SLOT[slot] = tag;
-                    missing--;
-                }
-            }
-        }
-
-        private Tags() {}
     }
 
     CrossSlotCommands(Target target) {
@@ -108,7 +85,7 @@ final class CrossSlotCommands {
             }
             byte[] standIn = standIns.get(ByteBuffer.wrap(key));
             if (standIn == null) {
-                standIn = ("{" + Tags.OF_SLOT[home] + "}" + scratch + index).getBytes(UTF_8);
+                standIn = ScratchKeys.in(home, Integer.toString(index));
                 standIns.put(ByteBuffer.wrap(key), standIn);
                 Copy copy = read(database, key);
                 write(database, standIn, copy);

@@ -91,8 +91,8 @@ final class Destination implements AutoCloseable {
         }
     }
 
-    /** Refuses a source whose INFO shows that it can't fit. */
-    void admit(List<Info> source) {
+    /** Refuses a source with a database that the servers lack. Its memory proves nothing, because Valkey may store the same data more compactly. */
+    void admit(List<Info> source, Warnings warnings) {
         long dataBytes = 0;
         for (Info info : source) {
             for (int database : Keyspace.of(info).keys().keySet()) {
@@ -107,9 +107,8 @@ final class Destination implements AutoCloseable {
         double room =
                 target.primaries().stream().mapToDouble(Primary::roomBytes).sum();
         if (dataBytes > room) {
-            throw new Refusal("the source holds " + (dataBytes >> 20) + " MiB, and the cluster has room for "
-                    + ((long) room >> 20) + " MiB; raise spec.resources.memory of the ValkeyConfig"
-                    + (isCluster() ? ", or add shards" : ""));
+            warnings.add("the source's data takes " + (dataBytes >> 20) + " MiB there, and the cluster has room for "
+                    + ((long) room >> 20) + " MiB; Valkey may need less, but watch its memory");
         }
     }
 
@@ -121,11 +120,18 @@ final class Destination implements AutoCloseable {
         }
     }
 
+    /** The same for the keys that the servers have now. A large key has a TTL while its pieces arrive, so call it only after the first copy. */
+    void admitTtls() {
+        if (!hasImportMode()) {
+            admitTtls(keyspace().withTtl());
+        }
+    }
+
     boolean isCluster() {
         return cluster.mode() == Cluster.Mode.CLUSTER;
     }
 
-    private boolean hasImportMode() {
+    boolean hasImportMode() {
         return withImportMode.containsAll(primaries);
     }
 
@@ -137,7 +143,7 @@ final class Destination implements AutoCloseable {
     /** Removes what an earlier try has left. */
     synchronized void empty() {
         leaveImportMode();
-        target.sendToAll(0, words("FLUSHALL", "SYNC"));
+        target.flushKeys("FLUSHALL", 0);
         target.sendToAll(0, words("FUNCTION", "FLUSH", "SYNC"));
         target.await();
     }
@@ -179,9 +185,7 @@ final class Destination implements AutoCloseable {
             return;
         }
         long expired = expired() - expiredBefore.get();
-        if (!hasImportMode()) {
-            admitTtls(expired + keyspace().withTtl());
-        }
+        admitTtls(expired);
         if (expired != 0) {
             throw new Failure("keys have expired in the cluster that the source may have prolonged;"
                     + " import-mode must stay on until the cut-over");

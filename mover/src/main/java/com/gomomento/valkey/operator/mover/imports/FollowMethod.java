@@ -27,16 +27,23 @@ final class FollowMethod {
     private static final Duration BETWEEN_PAUSES = Duration.ofSeconds(10);
     private static final int MOST_PAUSES = 3;
 
+    /** A source that has no pause is cut over after this long without a write. */
+    private static final Duration QUIET = Duration.ofSeconds(5);
+
     private final ImportContext context;
     private final Workers workers = new Workers();
-    private final Warnings warnings = new Warnings();
+    private final Warnings warnings;
     private final List<ShardFollower> followers = new ArrayList<>();
     private Deadline nextTry = Deadline.in(Duration.ZERO);
     private String obstacle = "";
     private int pauses;
+    private boolean canPause = true;
+    private long lastWrites = -1;
+    private Deadline quiet = Deadline.in(QUIET);
 
     FollowMethod(ImportContext context) {
         this.context = context;
+        this.warnings = context.warnings();
     }
 
     /** Returns after the cut-over. It throws {@link ReplicationLink.Forbidden} before it has changed the target. */
@@ -94,6 +101,9 @@ final class FollowMethod {
     /** Checks both sides and reports. Returns the INFO of each primary, or nothing while a link is down. */
     private Optional<List<Info>> checkAndReport() {
         context.destination().check();
+        if (followers.stream().allMatch(ShardFollower::hasCopied)) {
+            context.destination().admitTtls();
+        }
         List<Info> source = new ArrayList<>();
         for (ShardFollower follower : followers) {
             try {
@@ -128,7 +138,7 @@ final class FollowMethod {
             return false;
         }
         context.progress().phase(Progress.Phase.CUTTING_OVER);
-        WritePause pause = WritePause.begin(context.shards());
+        Optional<WritePause> pause = canPause ? Optional.of(WritePause.begin(context.shards())) : Optional.empty();
         List<Info> source = context.readInfos();
         if (drains(source, Deadline.in(DRAIN))) {
             finish(pause, source);
@@ -157,15 +167,32 @@ final class FollowMethod {
         } else if (!context.destination().awaitReplicas(deadline)) {
             obstacle = "a replica of the cluster is behind its primary";
         } else {
-            obstacle = WritePause.obstacle(context.shards())
-                    .map(why -> why + "; give its user +client|pause, or set spec.bootstrap.import.method to Scan")
-                    .orElse("");
+            obstacle = obstacleToPause();
             nextTry = Deadline.in(BETWEEN_CHECKS);
         }
         return obstacle.isEmpty();
     }
 
-    private void finish(WritePause pause, List<Info> source) {
+    /** No right helps if the source has removed or renamed {@code CLIENT}. Then the user must stop the writes. */
+    private String obstacleToPause() {
+        Optional<String> refusal = WritePause.obstacle(context.shards());
+        canPause = refusal.filter(why -> why.contains("unknown command")).isEmpty();
+        if (canPause) {
+            return refusal.map(
+                            why -> why + "; give its user +client|pause, or set spec.bootstrap.import.method to Scan")
+                    .orElse("");
+        }
+        if (writes() != lastWrites) {
+            lastWrites = writes();
+            quiet = Deadline.in(QUIET);
+        }
+        return quiet.hasPassed()
+                ? ""
+                : "the source has no CLIENT PAUSE; stop all writes, and it follows after " + QUIET.toSeconds()
+                        + " s without one";
+    }
+
+    private void finish(Optional<WritePause> pause, List<Info> source) {
         long writes = writes();
         context.destination().check();
         Keyspace copy = context.destination().keyspace();
@@ -176,16 +203,21 @@ final class FollowMethod {
         }
         context.destination().awaitReplicas(Deadline.in(REPLICAS));
         context.destination().leaveImportMode();
-        pause.extend(context.pause(), () -> {
+        Runnable lastCheck = () -> {
             // Another client may have ended the pause early, which the clock can't show.
             if (!drains(context.readInfos(), Deadline.in(DRAIN)) || writes() != writes) {
                 throw new Failure("the source took writes during the cut-over, or its link broke;"
                         + " keep the applications on the source");
             }
-        });
+        };
+        pause.ifPresentOrElse(begun -> begun.extend(context.pause(), lastCheck), lastCheck);
         context.progress().keys(copy.total());
         context.progress().lagBytes(0);
-        warnings.report(context.progress(), context.pausedMessage());
+        warnings.report(
+                context.progress(),
+                pause.isPresent()
+                        ? context.pausedMessage()
+                        : "the source has no CLIENT PAUSE, so keep its writes stopped");
     }
 
     private boolean drains(List<Info> source, Deadline deadline) {

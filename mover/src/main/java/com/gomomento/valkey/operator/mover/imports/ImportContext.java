@@ -10,7 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /** The source, the destination and the progress of an import, which both methods use. */
-record ImportContext(Source source, List<SourceShard> shards, Destination destination, Progress progress) {
+record ImportContext(
+        Source source, List<SourceShard> shards, Destination destination, Progress progress, Warnings warnings) {
     /** How often the import looks whether the user has asked for the cut-over. */
     static final Duration TICK = Duration.ofMillis(20);
 

@@ -20,9 +20,9 @@ public record ImportTask(Task task, Progress progress) {
         List<SourceShard> shards = SourceShard.discover(new SourceAccess(source));
         try (Destination destination = Destination.open(task.cluster())) {
             progress.onStop(destination::close);
-            ImportContext context = new ImportContext(source, shards, destination, progress);
+            ImportContext context = new ImportContext(source, shards, destination, progress, new Warnings());
             List<Info> infos = context.readInfos();
-            destination.admit(infos);
+            destination.admit(infos, context.warnings());
             if (source.method().equals(Optional.of(Source.Method.SCAN))) {
                 new ScanMethod(context).run("the import has scanned the source");
                 return;

@@ -18,12 +18,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Repeats the replication stream of one of the source's shards on the target. */
+/** Repeats the replication stream of one of the source's shards, or an append-only file, on the target. */
 final class Replayer {
     private static final int NO_SLOT = -1;
     private static final int SCAN_STEP = 1000;
 
-    private final SourceShard shard;
+    private final Origin origin;
+    private final CommandNames names;
     private final Target target;
     private final CommandTable table;
     private final boolean hasSlots;
@@ -37,8 +38,9 @@ final class Replayer {
     private boolean blockCrosses;
 
     /** Creates a replayer. {@code hasSlots} is true if the target runs in Cluster mode. */
-    Replayer(SourceShard shard, Target target, CommandTable table, boolean hasSlots, Warnings warnings) {
-        this.shard = shard;
+    Replayer(Origin origin, Target target, CommandTable table, boolean hasSlots, Warnings warnings) {
+        this.origin = origin;
+        this.names = new CommandNames(origin, table);
         this.target = target;
         this.table = table;
         this.hasSlots = hasSlots;
@@ -47,7 +49,8 @@ final class Replayer {
     }
 
     /** Sends the command to the target, and returns true if it was a write. */
-    boolean replay(Command command) throws IOException {
+    boolean replay(Command sent) throws IOException {
+        Command command = names.restore(sent);
         switch (command.name()) {
             case "SELECT" -> database = Math.toIntExact(command.number(1));
             // The target's servers may close connections that are idle.
@@ -67,7 +70,8 @@ final class Replayer {
                     warnings.sawSentinel();
                 }
             }
-            case "SPUBLISH", "REPLCONF", "SCRIPT" -> {}
+            // The last two are about idempotent producers, which Valkey does not remember.
+            case "SPUBLISH", "REPLCONF", "SCRIPT", "XCFGSET", "XIDMPRECORD" -> {}
             default -> {
                 write(command);
                 return true;
@@ -83,23 +87,23 @@ final class Replayer {
             case "SWAPDB" -> target.sendToAll(0, command.words());
             case "FUNCTION" -> function(command);
             case "RESTORE", "RESTORE-ASKING" -> restore(command);
-            case "CLUSTER", "TRIMSLOTS" -> throw shard.slotsMove();
+            case "CLUSTER", "TRIMSLOTS" -> throw origin.slotsMove();
             case "EVAL", "EVALSHA" ->
                 throw new Refusal(
                         "the source replicates scripts and not their effects; set lua-replicate-commands yes there");
-            default -> keyed(CommandRewriter.plain(command));
+            default -> keyed(CommandRewriter.plain(command, table));
         }
     }
 
     private void keyed(Command command) {
         int[] keys = table.keys(command);
         int slot = KeySlot.of(command.word(keys[0]));
-        if (!shard.slots().contains(slot)) {
+        if (!origin.slots().contains(slot)) {
             // A key that a node holds without its slot can still expire.
             if (command.name().equals("DEL") || command.name().equals("UNLINK")) {
                 return;
             }
-            throw shard.slotsMove();
+            throw origin.slotsMove();
         }
         noteInBlock(slot);
         boolean crosses = false;
@@ -127,8 +131,8 @@ final class Replayer {
     /** Converts the payload before it is sent, because the target may not accept the source's format. */
     private void restore(Command command) throws IOException {
         int slot = KeySlot.of(command.word(1));
-        if (!shard.slots().contains(slot)) {
-            throw shard.slotsMove();
+        if (!origin.slots().contains(slot)) {
+            throw origin.slotsMove();
         }
         noteInBlock(slot);
         long ttl = command.number(2);
@@ -166,12 +170,12 @@ final class Replayer {
     }
 
     private void flushAll() throws IOException {
-        if (shard.isAlone()) {
-            target.sendToAll(0, words("FLUSHALL", "SYNC"));
+        if (origin.isAlone()) {
+            target.flushKeys("FLUSHALL", 0);
             return;
         }
         Set<Integer> databases = new TreeSet<>();
-        for (int slot : oneSlotOfEachPrimary(shard.slots())) {
+        for (int slot : oneSlotOfEachPrimary(origin.slots())) {
             Reply keyspace = target.call(slot, 0, words("INFO", "keyspace"));
             databases.addAll(Info.parse(keyspace.text()).keysByDatabase().keySet());
         }
@@ -184,18 +188,18 @@ final class Replayer {
         if (flushed >= target.primaries().getFirst().databases()) {
             return;
         }
-        if (shard.isAlone()) {
-            target.sendToAll(flushed, words("FLUSHDB", "SYNC"));
+        if (origin.isAlone()) {
+            target.flushKeys("FLUSHDB", flushed);
             return;
         }
-        for (int slot : oneSlotOfEachPrimary(shard.slots())) {
+        for (int slot : oneSlotOfEachPrimary(origin.slots())) {
             String cursor = "0";
             do {
                 List<Reply> step = target.call(slot, flushed, words("SCAN", cursor, "COUNT", SCAN_STEP))
                         .items();
                 for (Reply key : step.get(1).items()) {
                     int own = KeySlot.of(key.bytes());
-                    if (shard.slots().contains(own)) {
+                    if (origin.slots().contains(own)) {
                         target.send(own, flushed, words("UNLINK", key.bytes()));
                     }
                 }

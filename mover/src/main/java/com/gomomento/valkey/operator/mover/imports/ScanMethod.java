@@ -16,10 +16,11 @@ final class ScanMethod {
     private static final Duration REPLICAS = Duration.ofMillis(250);
 
     private final ImportContext context;
-    private final Warnings warnings = new Warnings();
+    private final Warnings warnings;
 
     ScanMethod(ImportContext context) {
         this.context = context;
+        this.warnings = context.warnings();
     }
 
     /**
@@ -99,12 +100,14 @@ final class ScanMethod {
                     new TreeSet<>(Keyspace.of(before.servers().get(i)).keys().keySet());
             // In case the source hides its section keyspace.
             databases.add(0);
-            workers.start(
-                    "scan " + shard,
-                    () -> new ShardScanner(shard, context.progress(), warnings).run(context.destination(), databases));
+            workers.start("scan " + shard, () -> ShardScanner.run(shard, databases, context));
         }
         waitUntil(workers::areDone, meanwhile);
         context.shards().forEach(SourceShard::close);
+        long evicted = counters().evictedKeys() - before.evictedKeys();
+        if (evicted > 0) {
+            warnings.add("the source evicted " + evicted + " keys during a scan, because it is at its maxmemory");
+        }
         return before;
     }
 

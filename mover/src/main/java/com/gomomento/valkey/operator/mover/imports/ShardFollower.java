@@ -41,7 +41,7 @@ final class ShardFollower {
     }
 
     private void copy(Target target) throws IOException {
-        RdbReader reader = new RdbReader(link.snapshot(), target.largestValue());
+        RdbReader reader = RdbReader.inPieces(link.snapshot(), target.largestValue());
         long counted = 0;
         for (Optional<Entry> entry = reader.next(); entry.isPresent(); entry = reader.next()) {
             switch (entry.get()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** One primary of the source, with a connection for queries and for the write pause. Only one thread may use it at a time. */
-final class SourceShard implements AutoCloseable {
+final class SourceShard implements Origin, AutoCloseable {
     /** The timeout for commands that a server answers at once. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -70,12 +70,13 @@ final class SourceShard implements AutoCloseable {
         return SlotSet.union(view.nodes().stream().map(ClusterNodes.Node::slots).toList());
     }
 
-    SlotSet slots() {
+    @Override
+    public SlotSet slots() {
         return slots;
     }
 
-    /** True if the source has no other shard. */
-    boolean isAlone() {
+    @Override
+    public boolean isAlone() {
         return slots.equals(slotsOfAll);
     }
 
@@ -130,7 +131,21 @@ final class SourceShard implements AutoCloseable {
         }
     }
 
-    Failure slotsMove() {
+    /** It uses a connection of its own, so any thread may call it. */
+    @Override
+    public Optional<String> trueName(String name) {
+        try (Connection connection = connect(TIMEOUT)) {
+            return connection.ask("COMMAND", "INFO", name) instanceof Reply.Array(List<Reply> found)
+                            && found.getFirst() instanceof Reply.Array(List<Reply> fields)
+                    ? Optional.of(fields.getFirst().text())
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw explain(e);
+        }
+    }
+
+    @Override
+    public Failure slotsMove() {
         return new Failure("slots of the source " + this + " are moving, which would lose keys;"
                 + " finish the resharding, and start none until the cut-over");
     }

@@ -23,6 +23,14 @@ record WriteCounters(List<Info> servers) {
         CHANGED
     }
 
+    long evictedKeys() {
+        return servers.stream()
+                .flatMap(info -> info.find("evicted_keys").stream())
+                .filter(text -> text.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .sum();
+    }
+
     Verdict since(WriteCounters earlier) {
         return IntStream.range(0, servers.size())
                 .mapToObj(i -> compare(earlier.servers.get(i), servers.get(i)))

@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
  */
 public record Manifest(
         String id, String namespace, String cluster, Cluster.Mode mode, Instant takenAt, List<Shard> shards) {
+
+    /** Its name in the folder of its backup. */
+    public static final String FILE = "manifest.json";
+
     /** The version of the stored format. It rises only if an older reader would restore something wrong. */
     public static final int FORMAT = 1;
 
@@ -59,7 +63,7 @@ public record Manifest(
 
     /** Returns the path of a backup's manifest in its store. */
     public static String path(String backupName) {
-        return backupName + "/manifest.json";
+        return backupName + "/" + FILE;
     }
 
     /** Reads a backup's manifest, or nothing if it has none. One that is damaged or of a later format is a {@link Refusal}. */

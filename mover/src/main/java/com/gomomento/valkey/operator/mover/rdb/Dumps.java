@@ -15,7 +15,7 @@ final class Dumps {
         Payload payload = new Payload(Integer.MAX_VALUE);
         Input in = open(dump, payload);
         boolean valkey = footer(dump).getShort() >= Types.VALKEY_9_FORMAT;
-        Value value = new Values(in, payload).read(in.u8(), valkey, true);
+        Value value = new Values(in, payload, new Splitter(in, payload, false)).read(in.u8(), valkey, true);
         if (in.hasMore()) {
             throw RdbException.damaged("more data follows the value");
         }

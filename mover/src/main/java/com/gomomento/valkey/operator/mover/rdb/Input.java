@@ -1,10 +1,12 @@
 package com.gomomento.valkey.operator.mover.rdb;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /** Reads the numbers and strings of an RDB file, and computes its checksum. While copying is on, it also adds the bytes to the payload. */
 final class Input {
@@ -26,6 +28,16 @@ final class Input {
 
     /** Where the bytes begin that the payload is yet to get; negative while nothing is copied. */
     private int copied = -1;
+
+    private long longestSkipped;
+
+    /** Takes the bytes of a string, part by part. */
+    interface Chunks {
+        void accept(byte[] bytes, int from, int to);
+    }
+
+    /** The beginning of a string, after which {@code stored} bytes follow. A number has the length 1. */
+    record Head(int first, long stored, long length) {}
 
     Input(InputStream in, Payload payload) {
         this.in = in;
@@ -148,64 +160,101 @@ final class Input {
         return length;
     }
 
-    /** Skips a string, and returns its unpacked length. A number counts as 1. */
-    long skipString() throws IOException {
+    Head head() throws IOException {
         int first = u8();
         if (first == LZF) {
             long packed = length();
-            long unpacked = unpackedLength(packed);
-            skip(packed);
-            return unpacked;
+            return new Head(first, packed, unpackedLength(packed));
         }
         if (first >= ENCODED) {
-            skip(integerBytes(first));
-            return 1;
+            return new Head(first, integerBytes(first), 1);
         }
         long length = length(first);
-        skip(length);
-        return length;
+        return new Head(first, length, length);
     }
 
+    /** Skips a string, and returns its unpacked length. A number counts as 1. */
+    long skipString() throws IOException {
+        Head head = head();
+        skip(head.stored());
+        longestSkipped = Math.max(longestSkipped, head.length());
+        return head.length();
+    }
+
+    /** Returns the length of the longest string that was skipped since {@link #forgetSkipped}. */
+    long longestSkipped() {
+        return longestSkipped;
+    }
+
+    void forgetSkipped() {
+        longestSkipped = 0;
+    }
+
+    /** Reads a key's name, a library, or a small hash. */
     byte[] string() throws IOException {
-        int first = u8();
-        if (first == LZF) {
-            long packed = length();
-            int unpacked = decodable(unpackedLength(packed));
-            return Lzf.unpack(bytes(decodable(packed)), unpacked);
+        return string(LONGEST_TEXT);
+    }
+
+    byte[] string(long limit) throws IOException {
+        Head head = head();
+        if (head.first() >= ENCODED && head.first() != LZF) {
+            int unused = 64 - 8 * (int) head.stored();
+            return Long.toString((littleEndian((int) head.stored()) << unused) >> unused)
+                    .getBytes(StandardCharsets.US_ASCII);
         }
-        if (first >= ENCODED) {
-            int bytes = integerBytes(first);
-            int unused = 64 - 8 * bytes;
-            return Long.toString((littleEndian(bytes) << unused) >> unused).getBytes(StandardCharsets.US_ASCII);
+        if (head.length() > limit) {
+            throw RdbException.unsupported("a key name, a library or an element of more than " + limit + " bytes");
         }
-        return bytes(decodable(length(first)));
+        return collect(head);
     }
 
     byte[] bytes(int count) throws IOException {
-        if (count <= end - at) {
-            at += count;
-            return Arrays.copyOfRange(buffer, at - count, at);
-        }
-        ByteArrayOutputStream arrived = new ByteArrayOutputStream();
-        while (arrived.size() < count) {
-            need();
-            int part = Math.min(count - arrived.size(), end - at);
-            arrived.write(buffer, at, part);
-            at += part;
-        }
-        return arrived.toByteArray();
+        return collect(new Head(0, count, count));
     }
 
-    /** Reads to the end, and returns the last eight bytes as a number. */
-    long drain() throws IOException {
+    /** A stated length may be damaged, so memory is taken as bytes arrive. Only an element that can't be held twice gets it at once. */
+    private byte[] collect(Head head) throws IOException {
+        if (head.length() > buffer.length && head.length() <= LONGEST_TEXT) {
+            ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+            read(head, (bytes, from, to) -> arrived.write(bytes, from, to - from));
+            return arrived.toByteArray();
+        }
+        ByteBuffer whole = ByteBuffer.allocate(Math.toIntExact(head.length()));
+        read(head, (bytes, from, to) -> whole.put(bytes, from, to - from));
+        return whole.array();
+    }
+
+    /** Reads the rest of a string that is no number. */
+    void read(Head head, Chunks out) throws IOException {
+        if (head.first() == LZF) {
+            Lzf.unpack(this, head.stored(), head.length(), out);
+            return;
+        }
+        for (long left = head.stored(); left > 0; ) {
+            need();
+            int count = (int) Math.min(left, end - at);
+            out.accept(buffer, at, at + count);
+            at += count;
+            left -= count;
+        }
+    }
+
+    /** Reads to the end, and returns the last bytes. Zeros come first if there were fewer. */
+    byte[] drain(int count) throws IOException {
         copied = -1;
-        long last = 0;
+        byte[] last = new byte[count];
         while (hasMore()) {
-            for (at = Math.max(at, end - 8); at < end; at++) {
-                last = (last << 8) | (buffer[at] & 0xFF);
-            }
+            int fresh = Math.min(count, end - at);
+            System.arraycopy(last, fresh, last, 0, count - fresh);
+            System.arraycopy(buffer, end - fresh, last, count - fresh, fresh);
+            at = end;
         }
         return last;
+    }
+
+    /** Returns what has not been read. */
+    InputStream rest() {
+        return new SequenceInputStream(new ByteArrayInputStream(buffer, at, end - at), in);
     }
 
     private long unpackedLength(long packed) throws IOException {
@@ -221,14 +270,6 @@ final class Input {
             throw damaged("an unknown kind of string");
         }
         return 1 << (first - ENCODED);
-    }
-
-    private static int decodable(long length) throws RdbException {
-        if (length > LONGEST_TEXT) {
-            throw RdbException.unsupported(
-                    "a key name, a library or a listpack of more than " + (LONGEST_TEXT >> 20) + " MiB");
-        }
-        return (int) length;
     }
 
     RdbException damaged(String what) {

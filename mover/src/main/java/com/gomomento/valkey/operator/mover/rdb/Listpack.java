@@ -27,7 +27,7 @@ final class Listpack {
         byte[] element = element((int) unsigned(1));
         int size = at - start;
         // Each element ends with its own size, for reading backwards. The servers use the same odd bounds.
-        at += size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : 4;
+        at += size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : size < 268_435_455 ? 4 : 5;
         return element;
     }
 

@@ -1,9 +1,13 @@
 package com.gomomento.valkey.operator.mover.rdb;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -41,6 +45,24 @@ final class Payload {
 
     long size() {
         return size;
+    }
+
+    long limit() {
+        return limit;
+    }
+
+    boolean isKept() {
+        return keeping;
+    }
+
+    /** Hands the bytes over to a reader, and holds none afterwards. */
+    Input release() {
+        List<InputStream> parts = new ArrayList<>();
+        chunks.forEach(chunk -> parts.add(new ByteArrayInputStream(chunk)));
+        chunks.clear();
+        chunks.add(new byte[256]);
+        keeping = false;
+        return new Input(new SequenceInputStream(Collections.enumeration(parts)), new Payload(0));
     }
 
     int generation() {

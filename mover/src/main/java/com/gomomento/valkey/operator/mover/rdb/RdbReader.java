@@ -4,12 +4,14 @@ import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reads one RDB file, entry by entry. It holds one value at a time. The checksum is at the file's end, so no entry is certain until
@@ -25,6 +27,9 @@ public final class RdbReader {
 
     /** {@code valkey-cli --rdb -} leaves the mark behind with which a server ends a snapshot. */
     private static final int END_MARK_BYTES = 40;
+
+    /** Redis Enterprise notes before a key whether it was in memory or on flash. */
+    private static final int RAM_LRU = 107;
 
     private static final int FIRST_OPCODE = 0xF0;
     private static final int SLOT_IMPORT_OR_KEY_META = 243;
@@ -43,7 +48,10 @@ public final class RdbReader {
     private final Input in;
     private final Values values;
     private final IntPredicate keeps;
+    private final Splitter splitter;
     private boolean valkey;
+    private boolean hasChecksum = true;
+    private boolean commandsMayFollow;
     private boolean ended;
     private long checksum;
     private int database;
@@ -55,24 +63,40 @@ public final class RdbReader {
      * @param maxValueBytes a longer payload ends the reading with an {@link RdbException}
      */
     public RdbReader(InputStream in, long maxValueBytes) {
-        this(in, maxValueBytes, type -> true);
+        this(in, maxValueBytes, type -> true, false);
     }
 
-    private RdbReader(InputStream stream, long maxValueBytes, IntPredicate keeps) {
+    private RdbReader(InputStream stream, long maxValueBytes, IntPredicate keeps, boolean splits) {
         Payload payload = new Payload(maxValueBytes);
         this.in = new Input(stream, payload);
-        this.values = new Values(in, payload);
+        this.splitter = new Splitter(in, payload, splits);
+        this.values = new Values(in, payload, splitter);
         this.keeps = keeps;
     }
 
     /** Returns a reader that only measures values, and so needs no memory for them. */
     public static RdbReader withoutValues(InputStream in) {
-        return new RdbReader(in, 0, type -> false);
+        return new RdbReader(in, 0, type -> false, false);
     }
 
-    /** Returns a reader that keeps only the values of modules, because only a server can validate those. */
+    /** Returns a reader that keeps each value, and gives large ones in {@link Value#pieces}. */
+    public static RdbReader inPieces(InputStream in, long maxValueBytes) {
+        return new RdbReader(in, maxValueBytes, type -> true, true);
+    }
+
+    /** Returns a reader that measures what {@link #inPieces} needs. It keeps the values of modules, because only a server can validate those. */
     public static RdbReader withModuleValues(InputStream in, long maxValueBytes) {
-        return new RdbReader(in, maxValueBytes, type -> type == Types.MODULE_2);
+        return new RdbReader(in, maxValueBytes, type -> type == Types.MODULE_2, true);
+    }
+
+    /** Lets the stream go on after the checksum, as an append-only file does. {@link #rest} then has its commands. */
+    public void allowCommands() {
+        commandsMayFollow = true;
+    }
+
+    /** Returns what follows the checksum, once {@link #next} has returned empty. */
+    public InputStream rest() {
+        return in.rest();
     }
 
     /** Returns how many bytes of the file were read. */
@@ -96,9 +120,10 @@ public final class RdbReader {
         if (in.position() == 0) {
             header();
         }
+        splitter.skipUnread();
         while (!ended) {
             int code = in.u8();
-            if (code < FIRST_OPCODE) {
+            if (code < FIRST_OPCODE && (valkey || code != RAM_LRU)) {
                 return Optional.of(key(code));
             }
             Optional<Entry> entry = opcode(code);
@@ -111,8 +136,12 @@ public final class RdbReader {
 
     /** Reads all that is left, and returns true if the checksum is wrong. That tells a damaged byte from a type that is really unknown. */
     public boolean restShowsDamage() throws IOException {
-        // The checksum of a file together with its own checksum is 0.
-        return in.drain() != 0 && in.checksum() != 0;
+        byte[] last = in.drain(Long.BYTES + END_MARK_BYTES);
+        boolean marked = IntStream.range(Long.BYTES, last.length).allMatch(i -> Character.digit(last[i], 16) >= 0);
+        int end = marked ? Long.BYTES : last.length;
+        boolean stated = hasChecksum && ByteBuffer.wrap(last).getLong(end - Long.BYTES) != 0;
+        // The checksum of a file together with its own checksum is 0, so only the mark counts.
+        return stated && in.checksum() != Crc64.update(0, last, end, last.length);
     }
 
     private void header() throws IOException {
@@ -122,13 +151,11 @@ public final class RdbReader {
             throw new RdbException(RdbException.Reason.DAMAGED, "is not an RDB file");
         }
         valkey = header.group(1) == null;
-        if (!valkey && Integer.parseInt(header.group(1)) < FIRST_WITH_CHECKSUM) {
-            throw RdbException.unsupported("the format of a Redis before 2.6");
-        }
+        hasChecksum = valkey || Integer.parseInt(header.group(1)) >= FIRST_WITH_CHECKSUM;
     }
 
     private Entry key(int type) throws IOException {
-        byte[] name = in.string();
+        byte[] name = name(type);
         try {
             Entry key = new Entry.Key(database, name, expiresAt, values.read(type, valkey, keeps.test(type)));
             expiresAt = 0;
@@ -138,6 +165,15 @@ public final class RdbReader {
                 throw e;
             }
             throw new RdbException(e.reason(), e.getMessage() + " (key " + Quoting.quote(name) + ")");
+        }
+    }
+
+    /** An unknown type may be no key at all, and then what follows is no name. */
+    private byte[] name(int type) throws IOException {
+        try {
+            return in.string();
+        } catch (RdbException e) {
+            throw Values.isKnown(type, valkey) ? e : Values.unknown(type);
         }
     }
 
@@ -166,7 +202,7 @@ public final class RdbReader {
             case SELECT_DB -> database = below(Integer.MAX_VALUE, "an impossible database");
             case SLOT_INFO -> in.skipNumbers(3);
             case RESIZE_DB -> in.skipNumbers(2);
-            case IDLE -> in.skipNumbers(1);
+            case IDLE, RAM_LRU -> in.skipNumbers(1);
             case FREQUENCY -> in.skip(1);
             case END -> end();
             default -> throw RdbException.unsupported("an entry of the unknown type " + code);
@@ -202,13 +238,13 @@ public final class RdbReader {
 
     private void end() throws IOException {
         checksum = in.checksum();
-        long stated = in.littleEndian(8);
+        long stated = hasChecksum ? in.littleEndian(8) : 0;
         if (stated != 0 && stated != checksum) {
             throw RdbException.damaged("its checksum is wrong");
         }
         int more = 0;
         boolean mark = true;
-        for (; mark && in.hasMore(); more++) {
+        for (; mark && !commandsMayFollow && in.hasMore(); more++) {
             mark = more < END_MARK_BYTES && Character.digit(in.u8(), 16) >= 0;
         }
         if (!mark || (more != 0 && more != END_MARK_BYTES)) {

@@ -10,17 +10,13 @@ import java.util.Arrays;
  */
 record Streams(Input in, Payload payload) {
 
-    private static final byte[] CONSUMER_OF_RELEASED = "released-by-xnack".getBytes(StandardCharsets.US_ASCII);
-    private static final int ID_BYTES = 16;
+    static final byte[] CONSUMER_OF_RELEASED = "released-by-xnack".getBytes(StandardCharsets.US_ASCII);
+    static final int ID_BYTES = 16;
     private static final int MILLIS_BYTES = 8;
 
-    /** Returns the bytes of the entries. */
-    long copy(int type) throws IOException {
+    /** Copies what follows the last node, and returns the bytes of the pending entries. */
+    long copyEnd(int type) throws IOException {
         long content = 0;
-        for (long nodes = in.length(); nodes > 0; nodes--) {
-            in.skipString();
-            content += in.skipString();
-        }
         // The length and the last id; later also the first id, the highest deleted id and the number of added entries.
         in.skipNumbers(type == Types.STREAM ? 3 : 8);
         for (long groups = in.length(); groups > 0; groups--) {
@@ -42,13 +38,17 @@ record Streams(Input in, Payload payload) {
         }
         if (type >= Types.REDIS_STREAM_4) {
             in.stopCopying();
-            skipProducers();
+            skipProducers(in);
         }
         return content;
     }
 
+    static int consumerTimesBytes(int type) {
+        return type >= Types.STREAM_3 ? 2 * MILLIS_BYTES : MILLIS_BYTES;
+    }
+
     private void consumerAfterName(int type) throws IOException {
-        in.skip(type >= Types.STREAM_3 ? 2 * MILLIS_BYTES : MILLIS_BYTES);
+        in.skip(consumerTimesBytes(type));
         in.skip(in.length() * ID_BYTES);
     }
 
@@ -86,7 +86,7 @@ record Streams(Input in, Payload payload) {
         in.skip(released * ID_BYTES);
     }
 
-    private void skipProducers() throws IOException {
+    static void skipProducers(Input in) throws IOException {
         in.skipNumbers(2); // how long and how many ids are remembered
         for (long producers = in.length(); producers > 0; producers--) {
             in.skipString();

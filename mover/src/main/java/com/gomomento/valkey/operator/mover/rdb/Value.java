@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 
-/** The value of a key, in a form that Valkey's {@code RESTORE} takes. */
+/** The value of a key, in a form that Valkey's {@code RESTORE} takes, or else in {@link #pieces}. */
 public final class Value {
 
     /** The types that differ in what they need of a server. */
@@ -31,7 +31,12 @@ public final class Value {
     private final long length;
     private final int generation;
 
-    Value(Kind kind, long members, long contentBytes, long moduleId, Payload payload) {
+    private final Optional<Split> split;
+
+    /** What a value in pieces needs at once, as far as that is known, and its pieces unless it was only measured. */
+    record Split(long longestWord, long heldBytes, Optional<Pieces.Source> pieces) {}
+
+    Value(Kind kind, long members, long contentBytes, long moduleId, Payload payload, Optional<Split> split) {
         this.kind = kind;
         this.members = members;
         this.contentBytes = contentBytes;
@@ -39,6 +44,7 @@ public final class Value {
         this.payload = payload;
         this.length = payload.size() + Payload.FOOTER_BYTES;
         this.generation = payload.generation();
+        this.split = split;
     }
 
     /** Reads what {@code DUMP} has returned on any server, and converts or refuses it like a value in a file. */
@@ -69,6 +75,21 @@ public final class Value {
     /** Returns how many bytes {@link #writeTo} writes. It is known even if the reader keeps no values. */
     public long length() {
         return length;
+    }
+
+    /** Returns the length of the longest argument or string that a server must accept for this value. */
+    public long longestWord() {
+        return split.isPresent() ? split.get().longestWord() : length;
+    }
+
+    /** Returns how many bytes the mover holds at once for this value. */
+    public long heldBytes() {
+        return split.isPresent() ? split.get().heldBytes() : length;
+    }
+
+    /** Returns the pieces of a large value, in place of a payload. They are read from the file, so its sizes are not known. */
+    public Optional<Pieces.Source> pieces() {
+        return split.flatMap(Split::pieces);
     }
 
     /**

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -48,13 +49,15 @@ final class CheckPass {
      * @param disputed libraries that differ between the files
      * @param moduleData the types of modules that had data outside of keys
      * @param importing slots that some plain file had only half of
+     * @param missing sentences about what plain files seem to lack
      */
     record Findings(
             Map<String, Long> checksums,
             List<Entry.Function> libraries,
             List<String> disputed,
             List<String> moduleData,
-            SlotSet importing) {}
+            SlotSet importing,
+            List<String> missing) {}
 
     private final Cluster cluster;
     private final SlotSet slots;
@@ -68,6 +71,8 @@ final class CheckPass {
     private final SortedSet<String> disputed = new TreeSet<>();
     private final SortedSet<String> moduleData = new TreeSet<>();
     private final Set<String> triedModules = new HashSet<>();
+    private final Set<String> missing = new TreeSet<>();
+    private final BitSet usedSlots = new BitSet();
     private SlotSet importing = SlotSet.EMPTY;
     private long functionBytes;
     private Instant takenAt = Instant.MAX;
@@ -93,20 +98,25 @@ final class CheckPass {
                 needs.requireRoomIn(primary, refill ? 0 : MemoryNeeds.evictablePercent(files, primary));
             }
         }
+        if (!refill && files.getFirst().sha256().isEmpty()) {
+            EmptySlots.note(usedSlots).ifPresent(missing::add);
+        }
         return new Findings(
                 Map.copyOf(checksums),
                 List.copyOf(libraries.values()),
                 List.copyOf(disputed),
                 List.copyOf(moduleData),
-                importing);
+                importing,
+                List.copyOf(missing));
     }
 
     private void read(RestoreFile file, FileCheck check, long largestValue) {
         MessageDigest sha256 = Manifest.newDigest();
-        try (InputStream in = file.sha256().isPresent() ? store.read(file.path(), sha256) : store.read(file.path())) {
+        try (InputStream in = file.content(
+                file.sha256().isPresent() ? store.read(file.path(), sha256) : store.read(file.path()), progress)) {
             RdbReader reader = RdbReader.withModuleValues(in, largestValue);
             try {
-                FileScan.run(file, reader, progress, check);
+                FileScan.run(file, reader, check);
             } catch (RdbException e) {
                 if (e.reason() != RdbException.Reason.UNSUPPORTED) {
                     throw file.damaged(e.getMessage());
@@ -164,19 +174,19 @@ final class CheckPass {
         private final Target target;
         private final long copyEnds;
         private final MemoryNeeds own = new MemoryNeeds();
-        private final PeriodicVerifier verifier;
 
         FileCheck(RestoreFile file, Target target, long copyEnds) {
             this.file = file;
             this.target = target;
             this.copyEnds = copyEnds;
-            this.verifier = new PeriodicVerifier(target);
+
             // Evictions of what an earlier attempt has left behind say nothing about this one.
             target.allowEvictions(_ -> 100);
         }
 
         @Override
-        public void key(int slot, Entry.Key key) {
+        public void key(int slot, Entry.Key key) throws IOException {
+            usedSlots.set(slot);
             if (RestoreTask.longExpired(key)) {
                 return;
             }
@@ -208,6 +218,12 @@ final class CheckPass {
                 case Entry.ModuleData(String module) -> note(moduleData, module);
                 case Entry.ImportingSlots(SlotSet some) -> importing = importing.plus(some.and(file.slots()));
                 case Entry.Aux(String name, String value) -> {
+                    if (name.equals("aof-base") && value.equals("1")) {
+                        note(
+                                missing,
+                                file.location()
+                                        + " is only the base of append-only files, so all later writes are missing; name its folder to restore them, too");
+                    }
                     if (file.takenAt().isEmpty() && name.equals("ctime") && value.matches("\\d{1,10}")) {
                         taken(Instant.ofEpochSecond(Long.parseLong(value)));
                     }
@@ -218,7 +234,7 @@ final class CheckPass {
 
         @Override
         public void step() {
-            verifier.verifyIfDue();
+            target.verifyIfDue();
         }
     }
 }

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.mover.restore;
 
-import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
 
 import com.gomomento.valkey.operator.mover.rdb.Entry;
@@ -16,13 +15,10 @@ import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.List;
 
 /** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
 final class CopyPass implements FileScan.Visitor {
-
-    private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
 
     /**
      * Counts the keys that were left out for a valid reason.
@@ -37,7 +33,6 @@ final class CopyPass implements FileScan.Visitor {
     private final boolean refill;
     private final Store store;
     private final Progress progress;
-    private final PeriodicVerifier verifier;
 
     private boolean replace;
     private long now = System.currentTimeMillis();
@@ -50,7 +45,6 @@ final class CopyPass implements FileScan.Visitor {
         this.refill = refill;
         this.store = store;
         this.progress = progress;
-        this.verifier = new PeriodicVerifier(target);
     }
 
     Skipped run(List<RestoreFile> files, CheckPass.Findings findings) {
@@ -74,23 +68,11 @@ final class CopyPass implements FileScan.Visitor {
         return new Skipped(expired, target.takenKeys(), target.evictedKeys());
     }
 
-    /** Flushes asynchronously, because a primary that blocks for long is failed over. Then waits until the memory is free. */
-    private void empty() throws IOException {
-        target.sendToAll(0, words("FLUSHALL", "ASYNC"));
+    private void empty() {
+        // An earlier attempt with append-only files may have left it on. Valkey 8.0 refuses this.
+        target.askAll(words("CONFIG", "SET", "import-mode", "no"));
+        target.flushKeys("FLUSHALL", 0);
         target.sendToAll(0, words("FUNCTION", "FLUSH"));
-        long start = System.nanoTime();
-        for (boolean freeing = true; freeing; ) {
-            freeing = false;
-            for (Reply memory : target.askAll(words("INFO", "memory"))) {
-                freeing |= Info.parse(memory.text()).number("lazyfree_pending_objects") > 0;
-            }
-            if (freeing) {
-                if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
-                    throw new Failure("the servers have not freed the keys of an earlier attempt in time");
-                }
-                sleep(Duration.ofMillis(20));
-            }
-        }
     }
 
     private void load(Entry.Function library) {
@@ -110,9 +92,9 @@ final class CopyPass implements FileScan.Visitor {
         // mover wrote.
         replace = !refill && file.sha256().isPresent();
         String changed = file.location() + " has changed since it was checked";
-        try (InputStream in = store.read(file.path())) {
-            RdbReader reader = new RdbReader(in, target.largestValue());
-            FileScan.run(file, reader, progress, this);
+        try (InputStream in = file.content(store.read(file.path()), progress)) {
+            RdbReader reader = RdbReader.inPieces(in, target.largestValue());
+            FileScan.run(file, reader, this);
             if (reader.checksum() != checksum) {
                 throw new Failure(changed);
             }
@@ -124,7 +106,7 @@ final class CopyPass implements FileScan.Visitor {
     }
 
     @Override
-    public void key(int slot, Entry.Key key) {
+    public void key(int slot, Entry.Key key) throws IOException {
         // The server's clock decides about the keys that have only just expired.
         if (!RestoreTask.longExpired(key)) {
             target.restore(key, replace);
@@ -144,7 +126,7 @@ final class CopyPass implements FileScan.Visitor {
         progress.add(unreported, 0);
         unreported = 0;
         now = System.currentTimeMillis();
-        verifier.verifyIfDue();
+        target.verifyIfDue();
     }
 
     /** Counts the keys, because the mover of an earlier attempt may have flushed the servers meanwhile. No reply to a write would show that. */

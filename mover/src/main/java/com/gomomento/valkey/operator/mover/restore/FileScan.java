@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.mover.restore;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
-import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import java.io.IOException;
 import java.util.Optional;
@@ -16,7 +15,7 @@ final class FileScan {
     /** What a pass does with the entries. */
     interface Visitor {
 
-        void key(int slot, Entry.Key key);
+        void key(int slot, Entry.Key key) throws IOException;
 
         /** Gets each entry that is no key. */
         default void other(Entry entry) {}
@@ -27,7 +26,7 @@ final class FileScan {
 
     private FileScan() {}
 
-    static void run(RestoreFile file, RdbReader reader, Progress progress, Visitor visitor) throws IOException {
+    static void run(RestoreFile file, RdbReader reader, Visitor visitor) throws IOException {
         SlotSet slots = file.slots();
         long reported = 0;
         for (Optional<Entry> next = reader.next(); next.isPresent(); next = reader.next()) {
@@ -45,12 +44,12 @@ final class FileScan {
                 visitor.other(entry);
             }
             if (reader.position() - reported >= STEP_BYTES) {
-                progress.add(0, reader.position() - reported);
+
                 reported = reader.position();
                 visitor.step();
             }
         }
-        progress.add(0, reader.position() - reported);
+
         visitor.step();
     }
 }

@@ -3,8 +3,12 @@ package com.gomomento.valkey.operator.mover.restore;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.store.Store;
+import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Task;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,28 +32,14 @@ record RestoreFile(
         Optional<Instant> takenAt,
         Optional<Long> memoryBytes) {
 
-    /** Returns the files that have keys of these slots, after making sure that they are there. */
-    static List<RestoreFile> of(Task task, Store store, SlotSet wanted) {
-        if (task.backup().isPresent()) {
-            return ofBackup(task.backup().get(), store, wanted);
-        }
-        if (task.files().isEmpty()) {
-            throw new Refusal("the restore names neither a backup nor a file; set spec.bootstrap.restore");
-        }
-        return task.files().stream()
-                .distinct()
-                .map(path -> new RestoreFile(
-                        path,
-                        store.location(path),
-                        size(store, path, "correct spec.bootstrap.restore.files"),
-                        wanted,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()))
-                .toList();
+    static RestoreFile plain(String path, Store store, SlotSet wanted) {
+        long bytes = size(store, path, "correct spec.bootstrap.restore.files");
+        return new RestoreFile(
+                path, store.location(path), bytes, wanted, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    private static List<RestoreFile> ofBackup(Task.BackupName backup, Store store, SlotSet wanted) {
+    /** Returns the backup's files that have keys of these slots, after making sure that they are there. */
+    static List<RestoreFile> ofBackup(Task.BackupName backup, Store store, SlotSet wanted) {
         String location = store.location(Manifest.path(backup.name()));
         Manifest manifest = Manifest.read(store, backup.name())
                 .orElseThrow(() -> new Refusal(location
@@ -82,6 +72,16 @@ record RestoreFile(
 
     private static long size(Store store, String path, String remedy) {
         return store.size(path).orElseThrow(() -> new Refusal(store.location(path) + " does not exist; " + remedy));
+    }
+
+    /** Returns what the file holds, given its stored bytes. They count as progress. */
+    InputStream content(InputStream stored, Progress progress) {
+        InputStream counted = new CountedFile(stored, location, progress);
+        try {
+            return sha256.isPresent() ? counted : Unpacking.of(counted, this);
+        } catch (IOException e) {
+            throw new Failure(location + " can't be read: " + e.getMessage(), e);
+        }
     }
 
     /** Returns the refusal for a damaged file. {@code what} continues the sentence after the file's name. */

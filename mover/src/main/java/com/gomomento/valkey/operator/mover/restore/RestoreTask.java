@@ -1,17 +1,19 @@
 package com.gomomento.valkey.operator.mover.restore;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.mover.imports.AofReplay;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.store.Store;
-import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Progress;
+import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Restores a backup or plain RDB files into a new cluster, or refills some slots of a running one. It can be run again at any point. */
+/** Restores a backup, RDB files or append-only files into a new cluster, or refills some slots of a running one. It can be run again at any point. */
 public record RestoreTask(Task task, Progress progress) {
 
     /** A key that expired before this has expired by any server's clock. */
@@ -20,23 +22,46 @@ public record RestoreTask(Task task, Progress progress) {
 
     /** Returns when the primaries and their replicas have all the data. Otherwise it throws a failure or a refusal. */
     public void run() {
-        Cluster cluster = task.cluster();
-        boolean refill = task.slots().isPresent();
+        if (task.backup().isEmpty() && task.files().isEmpty()) {
+            throw new Refusal("the restore names neither a backup nor a file; set spec.bootstrap.restore");
+        }
         SlotSet slots = task.slots().orElse(SlotSet.ALL);
         try (Store store = Store.open(task.store())) {
-            List<RestoreFile> files = RestoreFile.of(task, store, slots);
+            Optional<PlainFiles> plain =
+                    task.backup().isPresent() ? Optional.empty() : Optional.of(PlainFiles.of(task.files(), store));
+            List<RestoreFile> files = plain.isPresent()
+                    ? plain.get().paths().stream()
+                            .map(path -> RestoreFile.plain(path, store, slots))
+                            .toList()
+                    : RestoreFile.ofBackup(task.backup().orElseThrow(), store, slots);
             progress.totalBytes(files.stream().mapToLong(RestoreFile::bytes).sum());
-            CheckPass.Findings findings = new CheckPass(cluster, slots, refill, store, progress).run(files);
-            // Both change under one lock, so that no report of the first phase shows its bytes falling.
-            synchronized (progress) {
-                progress.bytes(0);
-                progress.phase(Progress.Phase.COPYING);
-            }
-            try (Target target = Target.open(cluster, slots)) {
-                CopyPass.Skipped skipped = new CopyPass(target, refill, store, progress).run(files, findings);
-                progress.message(String.join("; ", notes(findings, skipped, refill)));
-            }
+            boolean appendOnly = plain.filter(PlainFiles::appendOnly).isPresent();
+            progress.message(String.join("; ", appendOnly ? replay(files, store) : copy(files, slots, store)));
         }
+    }
+
+    private List<String> copy(List<RestoreFile> files, SlotSet slots, Store store) {
+        boolean refill = task.slots().isPresent();
+        CheckPass.Findings findings = new CheckPass(task.cluster(), slots, refill, store, progress).run(files);
+        progress.beginCopying();
+        try (Target target = Target.open(task.cluster(), slots)) {
+            return notes(findings, new CopyPass(target, refill, store, progress).run(files, findings), refill);
+        }
+    }
+
+    private List<String> replay(List<RestoreFile> files, Store store) {
+        if (task.slots().isPresent()) {
+            throw new Refusal(
+                    "the cluster was restored from append-only files and has no backup since, and those can't refill single slots;"
+                            + " restore them into a new cluster, or set spec.backup.onShardLoss to Empty");
+        }
+        return AofReplay.run(
+                files.stream()
+                        .map(file -> new AofReplay.File(
+                                file.location(), () -> file.content(store.read(file.path()), progress)))
+                        .toList(),
+                task.cluster(),
+                progress);
     }
 
     /** True if the key has expired by any server's clock. Such a key is neither checked nor sent. */
@@ -44,9 +69,9 @@ public record RestoreTask(Task task, Progress progress) {
         return key.expiresAt() != 0 && key.expiresAt() < LONG_AGO;
     }
 
-    /** Returns what was in the files and is not in the cluster. */
+    /** Returns what the files seem to lack, and what was in them and is not in the cluster. */
     private static List<String> notes(CheckPass.Findings findings, CopyPass.Skipped skipped, boolean refill) {
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(findings.missing());
         if (skipped.expired() > 0) {
             notes.add(keys(skipped.expired()) + " had expired since the data was saved");
         }

@@ -30,7 +30,7 @@ final class Pipeline implements AutoCloseable {
     private static final int BATCHES_IN_FLIGHT = 16;
 
     /** The approximate overhead of RESP for each word. */
-    private static final int WORD_BYTES = 8;
+    static final int WORD_BYTES = 8;
 
     private static final byte[] RESTORE = ascii("RESTORE");
     private static final byte[] ABSTTL = ascii("ABSTTL");
@@ -133,6 +133,12 @@ final class Pipeline implements AutoCloseable {
         }
         restoredKeys++;
         written(new SentCommand.Restore(key), key.name().length + key.value().length() + 8 * WORD_BYTES);
+    }
+
+    /** Counts a key that has come in pieces. */
+    void countKey(boolean taken) {
+        restoredKeys++;
+        takenKeys.addAndGet(taken ? 1 : 0);
     }
 
     void send(SentCommand sent, byte[]... words) {

@@ -127,20 +127,27 @@ public record Primary(
     /** Throws a {@link Refusal} if the server can't hold a key's type or size. The value's bytes are not needed. */
     public void requireRoomFor(Entry.Key key) {
         Value value = key.value();
-        if (value.kind() == Value.Kind.HASH_WITH_TTLS && isValkey8()) {
-            throw new Refusal("the hash " + Quoting.quote(key.name()) + " has fields with a TTL, which Valkey "
-                    + version + " can't hold; use Valkey 9 or later");
+        if (value.kind() == Value.Kind.HASH_WITH_TTLS) {
+            requireFieldTtls(key.name());
         }
-        long longest = Math.max(value.length(), key.name().length);
+        long longest = Math.max(value.longestWord(), key.name().length);
         if (longest > longestWord) {
             throw new Refusal("the key " + Quoting.quote(key.name()) + " takes " + longest
-                    + " bytes, and the servers accept " + longestWord
+                    + " bytes in one piece, and the servers accept " + longestWord
                     + "; raise proto-max-bulk-len and client-query-buffer-limit in spec.valkey of the ValkeyConfig");
         }
-        if (longest > largestValue()) {
-            throw new Refusal("the key " + Quoting.quote(key.name()) + " takes " + longest
-                    + " bytes, and the mover's memory holds a value of " + largestValue()
-                    + " at most; give the servers more memory if they have under 512Mi, or else split the key");
+        if (value.heldBytes() > largestValue()) {
+            throw new Refusal("the key " + Quoting.quote(key.name()) + " takes " + value.heldBytes()
+                    + " bytes in one piece, and the mover's memory and proto-max-bulk-len allow " + largestValue()
+                    + "; raise spec.mover.resources.memory or that directive, or else split the key");
+        }
+    }
+
+    /** Throws a {@link Refusal} unless the server can hold a TTL on a field of this hash. */
+    void requireFieldTtls(byte[] hash) {
+        if (isValkey8()) {
+            throw new Refusal("the hash " + Quoting.quote(hash) + " has fields with a TTL, which Valkey " + version
+                    + " can't hold; use Valkey 9 or later");
         }
     }
 

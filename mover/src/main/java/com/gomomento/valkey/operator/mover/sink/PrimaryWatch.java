@@ -75,6 +75,15 @@ final class PrimaryWatch {
         }
     }
 
+    /** True while the server frees deleted keys in the background. */
+    boolean isFreeing() {
+        try {
+            return info("memory").number("lazyfree_pending_objects") > 0;
+        } catch (IOException e) {
+            throw Servers.lost(primary.shard().primary(), e);
+        }
+    }
+
     void awaitReplicas() {
         try {
             long start = System.nanoTime();

@@ -34,6 +34,9 @@ sealed interface SentCommand {
     /** A {@code RESTORE}, whose key may exist already. */
     record Restore(Entry.Key key) implements SentCommand {}
 
+    /** A command that builds a part of this large key. */
+    record Piece(byte[] key) implements SentCommand {}
+
     /** A command whose reply must hold no error. */
     record Write(byte[] name) implements SentCommand {}
 
@@ -48,6 +51,7 @@ sealed interface SentCommand {
         }
         String what = switch (this) {
             case Restore(Entry.Key key) -> "the key " + Quoting.quote(key.name());
+            case Piece(byte[] key) -> "a piece of the key " + Quoting.quote(key);
             case Write(byte[] name) -> new String(name, StandardCharsets.UTF_8).toUpperCase(Locale.ROOT);
             case Question _ -> "a command";
         };
@@ -59,6 +63,9 @@ sealed interface SentCommand {
             message = what + " has the type "
                     + key.value().module().get()
                     + " of a module, which the servers can't read; use an image that loads this module";
+        }
+        if (this instanceof Write && line.contains("syntax error")) {
+            message += "; the source ran it with an option that the cluster's servers don't have";
         }
         return new CommandRefused(message);
     }

@@ -3,16 +3,22 @@ package com.gomomento.valkey.operator.mover.sink;
 import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.rdb.Pieces;
+import com.gomomento.valkey.operator.mover.rdb.Quoting;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
+import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import com.gomomento.valkey.operator.mover.wire.Reply;
+import com.gomomento.valkey.operator.mover.wire.RespWriter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
@@ -26,11 +32,15 @@ import java.util.function.ToIntFunction;
  */
 public final class Target implements AutoCloseable {
 
+    private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
+
     private final List<Pipeline> pipelines = new ArrayList<>();
     private final List<PrimaryWatch> watches = new ArrayList<>();
     private final int[] owners = new int[SlotSet.COUNT];
     private ToIntFunction<Primary> evictablePercent = _ -> 0;
     private volatile long mark;
+    private long verifiedAt = System.nanoTime();
 
     private Target() {
         Arrays.fill(owners, -1);
@@ -125,14 +135,62 @@ public final class Target implements AutoCloseable {
      * its size. The caller may read the next entry afterwards. The call sometimes waits for the replicas.
      *
      * @param replace false leaves an existing key as it is, and counts it in {@link #takenKeys}
+     * @throws IOException if the pieces of a large value can't be read
      */
-    public void restore(Entry.Key key, boolean replace) {
+    public void restore(Entry.Key key, boolean replace) throws IOException {
         int owner = owner(KeySlot.of(key.name()));
         Pipeline pipeline = pipelines.get(owner);
         pipeline.primary().requireRoomFor(key);
+        Optional<Pieces.Source> pieces = key.value().pieces();
+        if (pieces.isPresent()) {
+            restore(key.database(), key.name(), key.expiresAt(), pieces.get(), replace);
+            return;
+        }
         pipeline.select(key.database(), true);
         pipeline.restore(key, replace);
         watches.get(owner).pace();
+    }
+
+    /** The same for a value in pieces. */
+    public void restore(int database, byte[] name, long expiresAt, Pieces.Source value, boolean replace)
+            throws IOException {
+        int owner = owner(KeySlot.of(name));
+        Pipeline pipeline = pipelines.get(owner);
+        PrimaryWatch watch = watches.get(owner);
+        pipeline.select(database, true);
+        LargeKey key = new LargeKey(
+                pipeline,
+                () -> {
+                    watch.pace();
+                    verifyIfDue();
+                },
+                name);
+        value.writeTo(key);
+        LargeKey.Result result = key.finish(expiresAt, replace);
+        pipeline.countKey(result == LargeKey.Result.TAKEN);
+        if (result == LargeKey.Result.DROPPED) {
+            verify();
+            if (watch.evicted() == 0) {
+                throw new Failure("pod " + pipeline.primary().pod() + " has lost the first pieces of the key "
+                        + Quoting.quote(name));
+            }
+            if (expiresAt == 0 && !pipeline.primary().evictionPolicy().startsWith("allkeys")) {
+                // Only the TTL of its pieces let the server evict it.
+                throw pipeline.primary().tooSmall("ran out of memory");
+            }
+        }
+    }
+
+    /** Runs a {@code FLUSHALL} or {@code FLUSHDB} everywhere, and waits until the memory is free. A primary that blocked for that long would be failed over. */
+    public void flushKeys(String command, int database) {
+        sendToAll(database, RespWriter.words(command, "ASYNC"));
+        long start = System.nanoTime();
+        while (watches.stream().anyMatch(PrimaryWatch::isFreeing)) {
+            if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
+                throw new Failure("the servers have not freed the memory of deleted keys in time");
+            }
+            Sleep.sleep(Duration.ofMillis(20));
+        }
     }
 
     /** Returns how many keys were found to exist already. It is complete after {@link #await}. */
@@ -209,6 +267,14 @@ public final class Target implements AutoCloseable {
     public void verify() {
         await();
         watches.forEach(watch -> watch.verify(evictablePercent));
+        verifiedAt = System.nanoTime();
+    }
+
+    /** Verifies once a second. So a task that can't succeed ends early, and no server's {@code timeout} closes an idle connection. */
+    public void verifyIfDue() {
+        if (System.nanoTime() - verifiedAt >= BETWEEN_CHECKS.toNanos()) {
+            verify();
+        }
     }
 
     /** Returns when the replicas have all that was sent here, and {@link #verify} has passed after that. The wait is bounded. */

@@ -110,7 +110,7 @@ final class S3Store implements Store {
 
     @Override
     public List<String> list(String folder, String start) {
-        String base = key(folder) + "/";
+        String base = key(folder).isEmpty() ? "" : key(folder) + "/";
         return call(
                 "listed",
                 folder,

@@ -69,6 +69,12 @@ public final class Progress {
         write();
     }
 
+    /** Enters the phase Copying, in which the bytes of files are counted anew. No report of the phase before shows them falling. */
+    public synchronized void beginCopying() {
+        bytes = 0;
+        phase(Phase.COPYING);
+    }
+
     /** Sets the message for users. A completed task keeps it in the final report. An empty text removes it. */
     public synchronized void message(String message) {
         if (message.isEmpty()) {

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,30 +28,12 @@ record AofManifest(Optional<VolumeFile> base, List<VolumeFile> increments) {
         if (manifest.bytes() > MOST_BYTES || !text.endsWith("\n")) {
             throw wrongAt(text.lastIndexOf('\n') + 1);
         }
-        Optional<VolumeFile> base = Optional.empty();
+        AofListing listing = AofListing.parse(text);
+        Optional<VolumeFile> base =
+                listing.base().isPresent() ? Optional.of(find(listing.base().get(), folder)) : Optional.empty();
         List<VolumeFile> increments = new ArrayList<>();
-        long lastNumber = 0;
-        for (int offset = 0; offset < text.length(); offset = text.indexOf('\n', offset) + 1) {
-            if (text.charAt(offset) == '#') {
-                continue;
-            }
-            Map<String, String> line = pairs(text.substring(offset, text.indexOf('\n', offset)));
-            String name = line.getOrDefault("file", "");
-            String type = line.getOrDefault("type", "");
-            long number = number(line.getOrDefault("seq", ""));
-            if (name.isEmpty() || number < 1) {
-                throw wrongAt(offset);
-            } else if (type.equals("b") && base.isEmpty()) {
-                base = Optional.of(find(name, folder));
-            } else if (type.equals("i") && number > lastNumber) {
-                increments.add(find(name, folder));
-                lastNumber = number;
-            } else if (!type.equals("h")) {
-                throw wrongAt(offset);
-            }
-        }
-        if (base.isEmpty() && increments.isEmpty()) {
-            throw new Damage(NAME + " lists no file");
+        for (String name : listing.increments()) {
+            increments.add(find(name, folder));
         }
         return new AofManifest(base, List.copyOf(increments));
     }
@@ -61,7 +42,7 @@ record AofManifest(Optional<VolumeFile> base, List<VolumeFile> increments) {
     static long numberOf(String name) {
         int from = VolumeDirectives.FILE.length() + 1;
         int to = name.indexOf('.', from);
-        return name.startsWith(VolumeDirectives.FILE + ".") && to > 0 ? number(name.substring(from, to)) : 0;
+        return name.startsWith(VolumeDirectives.FILE + ".") && to > 0 ? AofListing.number(name.substring(from, to)) : 0;
     }
 
     /** Returns the base, and then the increments. */
@@ -69,23 +50,6 @@ record AofManifest(Optional<VolumeFile> base, List<VolumeFile> increments) {
         List<VolumeFile> files = new ArrayList<>(increments);
         base.ifPresent(files::addFirst);
         return files;
-    }
-
-    private static Map<String, String> pairs(String line) {
-        String[] words = line.strip().split(" ", -1);
-        Map<String, String> pairs = new HashMap<>();
-        for (int i = 0; words.length % 2 == 0 && i < words.length; i += 2) {
-            pairs.put(words[i], words[i + 1]);
-        }
-        return pairs;
-    }
-
-    private static long number(String text) {
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
     }
 
     private static VolumeFile find(String name, Map<String, VolumeFile> folder) throws Damage {
@@ -96,7 +60,7 @@ record AofManifest(Optional<VolumeFile> base, List<VolumeFile> increments) {
         return file;
     }
 
-    private static Damage wrongAt(int offset) {
+    static Damage wrongAt(int offset) {
         return new Damage(NAME + " is wrong at byte " + offset);
     }
 }

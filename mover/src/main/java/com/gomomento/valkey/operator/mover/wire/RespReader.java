@@ -80,6 +80,23 @@ public final class RespReader {
         return new Reply.Array(items);
     }
 
+    /** Skips the comments of an append-only file. Returns false at its end. */
+    public boolean hasCommand() throws IOException {
+        while (true) {
+            try {
+                if (next == end) {
+                    fill();
+                }
+            } catch (EOFException e) {
+                return false;
+            }
+            if (buffer[next] != '#') {
+                return true;
+            }
+            line();
+        }
+    }
+
     /** Reads one command of a replication stream: its name, then its arguments. */
     public byte[][] command() throws IOException {
         if (type() != '*') {

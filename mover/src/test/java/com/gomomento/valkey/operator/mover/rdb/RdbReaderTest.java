@@ -127,9 +127,9 @@ class RdbReaderTest {
                     REDIS0099 | 63 010a 00                  | holds a value of the unknown type 99 (key "?")
                     VALKEY081 | 18 016b 00                  | holds a value of the unknown type 24 (key "k")
                     REDIS0012 | 16 016b 00                  | holds a value of the unknown type 22 (key "k")
+                    REDIS0099 | 63 4043 00                  | holds a value of the unknown type 99
                     REDIS0013 | f3 01                       | holds metadata that a module of Redis has attached to a key
                     REDIS0015 | f2 01                       | holds an entry of the unknown type 242
-                    REDIS0004 | ''                          | holds the format of a Redis before 2.6
                     '*2 $6 SEL' | ''                        | is not an RDB file
                     REDIS0011 | 00 016b 81 7fffffffffffffff | is damaged: it has an impossible length at byte 21
                     REDIS0011 | 00 c3 01 807fffffff 00      | is damaged: it has an impossible length at byte 17
@@ -149,6 +149,43 @@ class RdbReaderTest {
             RdbReader reader = reader(file);
             assertThatThrownBy(reader::next).hasMessageContaining("unknown type");
             assertThat(reader.restShowsDamage()).isEqualTo(damaged);
+        }
+    }
+
+    @Test
+    void aSoundFileIsNotCalledDamagedBecauseOfTheMarkOfASnapshot() throws IOException {
+        byte[] file = file("REDIS0014", "63 016b 0176");
+        byte[] marked = Arrays.copyOf(file, file.length + 40);
+        Arrays.fill(marked, file.length, marked.length, (byte) 'a');
+        for (boolean damaged : List.of(false, true)) {
+            marked[9] += (byte) (damaged ? 1 : 0);
+            RdbReader reader = reader(marked);
+            assertThatThrownBy(reader::next).hasMessageContaining("unknown type");
+            assertThat(reader.restShowsDamage()).isEqualTo(damaged);
+        }
+    }
+
+    @Test
+    void formatsWithoutAChecksumAndHintsOfRedisEnterpriseAreRead() throws IOException {
+        byte[] old = file("REDIS0004", "fe00 00 0161 0162");
+        assertThat(keys(reader(Arrays.copyOf(old, old.length - 8)))).hasSize(1);
+        assertThat(keys(reader(file("REDIS0012", "fe00 6b 4043 00 0161 0162")))).hasSize(1);
+    }
+
+    /** The second set begins with a member that is small only while it is packed. */
+    @Test
+    void theCheckSplitsWhatTheCopySplitsAndUnreadPiecesAreSkipped() throws IOException {
+        String members = "03 616263".repeat(2999);
+        String packed = "c3 4176 80 00007fe1 0061" + "e0ff00".repeat(124);
+        byte[] file =
+                file("REDIS0011", "02 0161 4bb8 0161" + members + "02 0162 4bb8" + packed + members + "00 0163 0163");
+
+        for (RdbReader reader : List.of(
+                RdbReader.inPieces(new ByteArrayInputStream(file), 30_000),
+                RdbReader.withModuleValues(new ByteArrayInputStream(file), 30_000))) {
+            assertThat(keys(reader))
+                    .extracting(key -> key.value().heldBytes() == key.value().length())
+                    .containsExactly(false, true, true);
         }
     }
 

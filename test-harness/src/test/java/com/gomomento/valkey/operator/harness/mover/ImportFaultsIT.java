@@ -51,16 +51,46 @@ class ImportFaultsIT {
     }
 
     @Test
-    void refusesWhatCannotFitBeforeTheSourceForks() {
+    void refusesADatabaseBeforeTheSourceForksAndWhatDoesNotFitWhileItCopies() {
         ImportSide source = ground.redis("OLDEST");
         ObjectNode task = task(source, ground.standalone("databases 2", "maxmemory 8mb"));
         Stream.of("SETRANGE large 20000000 x", "MOVE large 2").forEach(source::call);
 
         Mover.assertEnded(ground.start(task).result(), "Refused", "database 2");
-        source.call("SWAPDB 0 2");
-        Mover.assertEnded(ground.start(task).result(), "Refused", "the source holds", "raise spec.resources.memory");
-
         assertThat(source.info("stats", "sync_full")).containsOnly("0");
+        Stream.of("SWAPDB 0 2", "SET small 1", "CONFIG SET rdbcompression no").forEach(source::call);
+        Mover.assertEnded(ground.start(task).result(), "Refused", "does not fit", "raise spec.resources.memory");
+    }
+
+    @Test
+    void dataThatValkeyStoresMoreCompactlyIsNotRefused() {
+        ImportSide source = ground.redis("OLDEST");
+        MoverCluster target = ground.standalone("maxmemory 8mb");
+        source.callAll("EVAL", "for i = 1, 8000 do for j = 1, 30 do redis.call('SADD', i, 'tag' .. j) end end", "0");
+
+        ground.cutOver(ground.follow(task(source, target)), "watch its memory");
+
+        assertThat(target.primaries().getFirst().call("DBSIZE")).isEqualTo("8000");
+    }
+
+    @Test
+    void aRenamedCommandArrivesAndItsSecretNameIsNeverShown() {
+        ImportSide source = ground.redis(
+                "OLDEST", "--rename-command", "FLUSHDB", "flushdb-s3cret", "--rename-command", "CLIENT", "");
+        MoverCluster target = ground.standalone();
+        Mover first = ground.follow(task(source, target));
+        Stream.of("SET gone 1", "flushdb-s3cret").forEach(source::call);
+        Mover.assertEnded(first.result(), "Refused", "rename-command", "+command");
+        assertThat(first.output()).doesNotContainIgnoringCase("s3cret");
+
+        Mover second = ground.follow(ground.task(source, ImportGround.TO_FOLLOW + " +command", target));
+        Stream.of("SET gone 1", "flushdb-s3cret", "SET kept 1").forEach(source::call);
+        ground.askForCutOver();
+        second.await("the advice", report -> report.path("message").asText().contains("stop all writes"));
+        source.call("SET late 1");
+
+        ground.cutOver(second, "keep its writes stopped");
+        ground.assertSame(source, target);
     }
 
     @Test
@@ -70,7 +100,7 @@ class ImportFaultsIT {
         Mover first = ground.follow(task(source, target));
         Stream.of("XADD x 1-1 f v", "XDELEX x DELREF IDS 1 1-1").forEach(source::call);
 
-        Mover.assertEnded(first.result(), "Refused", "XDELEX");
+        Mover.assertEnded(first.result(), "Refused", "XDELEX with DELREF");
         assertThat(target.primaries().getFirst().call("CONFIG", "GET", "import-mode"))
                 .doesNotContain("yes");
 

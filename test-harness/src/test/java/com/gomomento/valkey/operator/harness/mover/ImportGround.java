@@ -27,7 +27,11 @@ final class ImportGround implements AutoCloseable {
     /** The rights that docs/user/IMPORT.md names. */
     static final String TO_FOLLOW = "+info +psync +replconf +cluster|nodes +client|pause +client|unpause";
 
+    /** The least rights for a scan. */
     static final String TO_SCAN = "+info ~* +select +scan +dump +pttl +pexpiretime +function|list +cluster|nodes";
+    /** The rights for a scan that reads large keys in pieces. */
+    static final String TO_READ = "+info ~* +select +@read +function|list +cluster|nodes";
+
     static final String PASSWORD = "the-sources-password";
     static final String LIBRARY = "#!lua name=%s\nredis.register_function('%1$s', function() return 1 end)";
 
@@ -99,7 +103,7 @@ final class ImportGround implements AutoCloseable {
     ObjectNode task(ImportSide source, String rights, MoverCluster target) {
         String user = "ACL SETUSER import reset on >" + PASSWORD + " " + rights;
         boolean redis6 = source.info("server", "redis_version").getFirst().startsWith("6.");
-        source.callAll((redis6 ? user.replace(" +pexpiretime +function|list", "") : user).split(" ", -1));
+        source.callAll((redis6 ? user.replaceAll(" \\+(pexpiretime|function.list)", "") : user).split(" ", -1));
         ObjectNode task = Mover.task("import").set("cluster", target.toTask(MoverUser.IMPORT));
         task.putObject("source")
                 .put("address", source.first().toString())

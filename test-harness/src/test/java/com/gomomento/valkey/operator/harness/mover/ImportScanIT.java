@@ -2,13 +2,17 @@ package com.gomomento.valkey.operator.harness.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.gomomento.valkey.operator.harness.valkey.Release;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An import from a source that forbids replication, as managed services do. */
 class ImportScanIT {
@@ -78,6 +82,59 @@ class ImportScanIT {
         gate.open();
 
         Mover.assertEnded(mover.result(), "Failed", "changed during the last scan");
+    }
+
+    /** The first keys are small, so that the size of replies so far misleads. */
+    @ParameterizedTest
+    @CsvSource({"OLDEST,allkeys-lru,true", "NEWEST,allkeys-lru,false", "NEWEST,noeviction,true"})
+    void aScanFitsIntoTheMemoryThatItsSourceHasLeft(String redis, String policy, boolean maySeeSizes) {
+        ImportSide source = ground.redis(redis, "--rdbcompression", "no", "--maxmemory-policy", policy);
+        MoverCluster target = ground.standalone();
+        source.callAll(
+                "EVAL",
+                "for i = 1, 2000 do redis.call('SET', i, string.rep('x', i % 20 == 0 and 200000 or 1)) end",
+                "0");
+        long used = Long.parseLong(source.info("memory", "used_memory").getFirst());
+        source.call("CONFIG SET maxmemory " + (used + (1 << 20)));
+        ObjectNode task = ground.task(source, maySeeSizes ? ImportGround.TO_READ : ImportGround.TO_SCAN, target);
+        task.withObjectProperty("source").put("method", "Scan");
+
+        JsonNode report = ground.cutOver(ground.follow(task));
+
+        assertThat(source.info("stats", "evicted_keys")).containsOnly("0");
+        assertThat(Long.parseLong(source.info("memory", "used_memory_peak").getFirst()))
+                .isLessThan(used + (4 << 20));
+        assertThat(report.path("keys").asInt()).isEqualTo(2000);
+        assertThat(report.path("message").asText().contains("give its user +@read"))
+                .isNotEqualTo(maySeeSizes);
+    }
+
+    @Test
+    void aStreamThatTheSourceHasNoRoomToSendIsRefused() {
+        ImportSide source = ground.redis("NEWEST", "--maxmemory", "12mb", "--maxmemory-policy", "allkeys-lru");
+        source.callAll(
+                "EVAL", "for i = 1, 8000 do redis.call('XADD', 'events', '*', 'f', string.rep('x', 1000)) end", "0");
+        ObjectNode task = ground.task(source, ImportGround.TO_READ, ground.standalone());
+
+        Mover.assertEnded(ground.start(task).result(), "Refused", "\"events\"", "raise its maxmemory");
+
+        assertThat(source.info("stats", "evicted_keys")).containsOnly("0");
+    }
+
+    @Test
+    void evictionsDuringAScanAreTold() {
+        ImportSide source = ground.redis("NEWEST", "--maxmemory", "8mb", "--maxmemory-policy", "allkeys-lru");
+        source.call("SET a 1");
+        ObjectNode task = ground.task(source, ImportGround.TO_READ, ground.standalone());
+        Gate gate = ground.gate(source, task).holdingRequest("DUMP");
+        Mover mover = ground.start(task);
+        gate.awaitHeld(mover);
+        IntStream.range(0, 30).forEach(i -> source.call("SETRANGE large" + i + " 400000 x"));
+        gate.open();
+
+        mover.await(
+                "the warning",
+                report -> report.path("message").asText().matches(".*evicted \\d+ keys during a scan.*"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.mover.wire.Login;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -198,10 +199,17 @@ final class ImportSide implements AutoCloseable {
 
     private static String hash(Connection server, String key) throws IOException {
         SortedMap<String, String> times = new TreeMap<>();
-        for (Reply field : server.call("HKEYS", key).items()) {
-            if (server.ask("HPEXPIRETIME", key, "FIELDS", "1", field.text()) instanceof Reply.Array time
-                    && time.values().getFirst().number() > 0) {
-                times.put(field.text(), show(time));
+        List<Reply> fields = server.call("HKEYS", key).items();
+        List<String> question =
+                new ArrayList<>(List.of("HPEXPIRETIME", key, "FIELDS", Integer.toString(fields.size())));
+        for (Reply field : fields) {
+            question.add(field.text());
+        }
+        if (server.ask(question.toArray(String[]::new)) instanceof Reply.Array(List<Reply> answers)) {
+            for (int i = 0; i < fields.size(); i++) {
+                if (answers.get(i).number() > 0) {
+                    times.put(fields.get(i).text(), show(answers.get(i)));
+                }
             }
         }
         return sorted(server.call("HGETALL", key), 2) + times;

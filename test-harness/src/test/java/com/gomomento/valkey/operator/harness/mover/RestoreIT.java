@@ -175,11 +175,13 @@ class RestoreIT {
         ok(server, "FUNCTION", "FLUSH");
         Files.delete(copyOfFormat1(store, text -> text).getLast());
 
-        assertEnds(ofBackup(first, store, FORMAT_1).put("slots", "0"), "Completed", "1 key existed already");
+        assertEnds(Restores.refill(first, ofBackup(first, store, FORMAT_1), "0"), "Completed", "1 key existed already");
         assertThat(describe(first.primaries())).hasSize(2);
         assertEnds(
-                ofBackup(first, store, FORMAT_1)
-                        .put("slots", SlotSet.share(0, 3).toString()),
+                Restores.refill(
+                        first,
+                        ofBackup(first, store, FORMAT_1),
+                        SlotSet.share(0, 3).toString()),
                 "Completed");
         assertHas(first, data);
         assertThat(server.call("FCALL", "hello", "0")).isEqualTo("hello");
@@ -262,12 +264,12 @@ class RestoreIT {
                 "database 3",
                 "Valkey 9 and set cluster-databases to 4");
 
-        Restores.writeStrings(store.resolve("large.rdb"), 1, "x".repeat(1 << 20), "large");
+        Restores.writeStrings(store.resolve("large.rdb"), 1, "x".repeat((1 << 20) + 1), "large");
         ok(nine, "CONFIG", "SET", "proto-max-bulk-len", "1mb");
         assertRefusedUnwritten(single9, ofFiles(single9, store, "large.rdb"), "\"large0\"", "raise proto-max-bulk-len");
         ok(nine, "CONFIG", "SET", "proto-max-bulk-len", "512mb");
         assertEnds(ofFiles(single9, store, "large.rdb"), "Completed");
-        assertThat(nine.call("STRLEN", "large0")).isEqualTo("1048576");
+        assertThat(nine.call("STRLEN", "large0")).isEqualTo("1048577");
     }
 
     @Test

@@ -121,12 +121,22 @@ class RestoreMemoryIT {
     }
 
     @Test
-    void theMoverHoldsOneValueOnce() throws IOException {
+    void theMoverHoldsNoLargeStringAndALargeElementOnce() throws IOException {
         MoverCluster target = MoverCluster.standalone(servers, Release.V9_1, 0);
-        Restores.writeStrings(store.resolve("large.rdb"), 3, "x".repeat(34 << 20), "key");
-        Mover.assertEnded(Mover.run(store, ofFiles(target, store, "large.rdb"), "-Xmx64m"), "Completed");
-        assertThat(target.primaries().getFirst().call("STRLEN", "key2")).isEqualTo(Integer.toString(34 << 20));
+        ValkeyServer server = target.primaries().getFirst();
+        Restores.writeStrings(store.resolve("strings.rdb"), 2, "x".repeat(50 << 20), "key");
+        Mover.assertEnded(Mover.run(store, ofFiles(target, store, "strings.rdb"), "-Xmx48m"), "Completed");
+        assertThat(server.call("STRLEN", "key1")).isEqualTo(Integer.toString(50 << 20));
+
+        ok(server, "CONFIG", "SET", "rdbcompression", "no");
+        ok(
+                server,
+                "EVAL",
+                "redis.call('SADD', 'set', redis.call('GETRANGE', 'key1', 1, 34 * 2 ^ 20)) return redis.call('SET', 'a', 1)",
+                "0");
+        Restores.save(server, store.resolve("element.rdb"));
+        Mover.assertEnded(Mover.run(store, ofFiles(target, store, "element.rdb"), "-Xmx64m"), "Completed");
         Mover.assertEnded(
-                Mover.run(store, ofFiles(target, store, "large.rdb"), "-Xmx48m"), "Refused", "the mover's memory");
+                Mover.run(store, ofFiles(target, store, "element.rdb"), "-Xmx48m"), "Refused", "the mover's memory");
     }
 }

@@ -45,6 +45,14 @@ final class Restores {
         return task;
     }
 
+    /** Makes a task a refill of these slots, with the rights that the operator gives it. */
+    static ObjectNode refill(MoverCluster target, ObjectNode task, String slots) {
+        String user = "ACL SETUSER refill reset on >" + MoverCluster.PASSWORD + " " + MoverUser.REFILL_RIGHTS;
+        target.primaries().forEach(server -> MoverCluster.ok(server, user.split(" ", -1)));
+        task.withObjectProperty("cluster").put("username", "refill");
+        return task.put("slots", slots);
+    }
+
     private static ObjectNode into(MoverCluster target, ObjectNode store) {
         ObjectNode task = Mover.task("restore").set("store", store);
         return task.set("cluster", target.toTask(MoverUser.RESTORE));

@@ -14,14 +14,11 @@ final class MoverAccess {
     /** Clients can still log in, ping and ask for the topology. So they wait, as they do for a failover, and don't give up. */
     private static final String NO_KEYS = " resetkeys -@read -@write -@keyspace -@scripting";
 
-    /** A server that is refilled may hold live keys of other slots. */
-    private static final String NO_FLUSH = " -flushall -function|flush";
-
     private MoverAccess() {}
 
     /** Returns the line of the user that reads snapshots for backups. */
     static String backupUser(AccessFacts facts) {
-        return line(MoverUser.BACKUP, 0, facts);
+        return login(MoverUser.BACKUP, 0, facts) + MoverUser.BACKUP.rights();
     }
 
     /**
@@ -31,8 +28,10 @@ final class MoverAccess {
     static String closed(String users, Fill fill, AccessFacts facts) {
         Stream<String> others =
                 Account.parseAll(users).stream().map(MoverAccess::withoutKeys).map(Account::line);
-        String mover =
-                line(fill.user(), fill.attempt().number(), facts) + (fill.lost().isPresent() ? NO_FLUSH : "");
+
+        String rights =
+                fill.lost().isPresent() ? MoverUser.REFILL_RIGHTS : fill.user().rights();
+        String mover = login(fill.user(), fill.attempt().number(), facts) + rights;
         return Stream.concat(others, Stream.of(mover)).collect(Collectors.joining("\n"));
     }
 
@@ -53,9 +52,9 @@ final class MoverAccess {
                         name -> name.equals(MoverUser.RESTORE.username()) || name.equals(MoverUser.IMPORT.username()));
     }
 
-    private static String line(MoverUser user, int attempt, AccessFacts facts) {
+    private static String login(MoverUser user, int attempt, AccessFacts facts) {
         SecretText operator = facts.view().credentials().orElseThrow().operator();
         return "user " + user.username() + " on #"
-                + user.password(operator, attempt).sha256Hex() + " " + user.rights();
+                + user.password(operator, attempt).sha256Hex() + " ";
     }
 }

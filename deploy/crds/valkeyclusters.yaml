@@ -1025,7 +1025,8 @@ spec:
                         files:
                           type: array
                           description: >-
-                            Paths of plain RDB files below the store's prefix, as BGSAVE or ElastiCache write them. Up to 500 items.
+                            Paths below the store's prefix: RDB files, also packed with gzip or zstd, folders of them, names with *,
+                            or one server's append-only files. Up to 500 items.
                             Example: [export/0001.rdb, export/0002.rdb]
                           minItems: 1
                           maxItems: 500

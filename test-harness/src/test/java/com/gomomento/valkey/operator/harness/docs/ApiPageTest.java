@@ -9,7 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +28,8 @@ class ApiPageTest {
             List.of("valkeyclusters", "valkeybackups", "valkeyconfigs", "valkeyimages", "valkeyroles", "valkeynodes");
 
     /** Descriptions repeat limits and defaults for {@code kubectl explain}. The page has a line for those. */
-    private static final Pattern REPEATED =
-            Pattern.compile(" ?(Up to \\d+ (characters|items|entries)|From \\d+ to \\d+|Default: \\w+)\\.");
+    private static final Pattern REPEATED = Pattern.compile(
+            " ?(Up to \\d+ (characters|items|entries)|(From|It is from|(?<=\\.)) \\d+ to \\d+|Default: \"?\\w+\"?)\\.");
 
     private static final String HEAD = """
         # API reference
@@ -39,8 +43,9 @@ class ApiPageTest {
     @Test
     void thePageIsWhatTheCrdsSay() throws IOException {
         StringBuilder text = new StringBuilder(HEAD);
+        Structures structures = new Structures();
         for (String kind : KINDS) {
-            text.append(section(read(kind)));
+            text.append(section(read(kind), structures));
         }
         Path page = Pages.ROOT.resolve("docs/user/API.md");
         if (Boolean.getBoolean("transcripts.write")) {
@@ -63,7 +68,43 @@ class ApiPageTest {
         }
     }
 
-    private record Field(String path, JSONSchemaProps schema, boolean required) {}
+    private record Field(String path, String name, JSONSchemaProps parent) {
+        JSONSchemaProps schema() {
+            return part(parent, name);
+        }
+
+        boolean required() {
+            return parent.getRequired().contains(name);
+        }
+    }
+
+    /** Remembers where the page first describes each structure. Structures are equal only if all their limits and descriptions are. */
+    private static final class Structures {
+        private record Key(String name, boolean required, Map<String, JSONSchemaProps> siblings) {}
+
+        private record Place(String kind, String path, String anchor) {}
+
+        private final Map<Key, Place> described = new HashMap<>();
+        private final Set<String> anchors = new HashSet<>();
+
+        /** Returns a link to the same field of an earlier, equal structure. Call it for every field, in the order of the page. */
+        Optional<String> link(String kind, Field field) {
+            Map<String, JSONSchemaProps> siblings = field.parent().getProperties();
+            Key key = new Key(field.name(), field.required(), siblings);
+            Place here = new Place(kind, field.path(), anchor(field));
+            // GitHub and the site number repeated headings differently, so no link leads to one.
+            if (anchors.add(here.anchor()) && siblings.size() > 1) {
+                described.putIfAbsent(key, here);
+            }
+            Place first = described.getOrDefault(key, here);
+            String label = first.kind().equals(kind) ? "`" + first.path() + "`" : first.kind();
+            return first.equals(here) ? Optional.empty() : Optional.of("See [" + label + "](#" + first.anchor() + ").");
+        }
+
+        private static String anchor(Field field) {
+            return field.path().toLowerCase(Locale.ROOT).replaceAll("\\W", "");
+        }
+    }
 
     private static CustomResourceDefinition read(String kind) throws IOException {
         return Serialization.unmarshal(
@@ -84,13 +125,13 @@ class ApiPageTest {
         }
         List<Field> fields = new ArrayList<>();
         schema.getProperties().forEach((name, field) -> {
-            fields.add(new Field(path + "." + name, field, schema.getRequired().contains(name)));
+            fields.add(new Field(path + "." + name, name, schema));
             fields.addAll(fields(path + "." + name, field));
         });
         return fields;
     }
 
-    private static String section(CustomResourceDefinition kind) {
+    private static String section(CustomResourceDefinition kind, Structures structures) {
         JSONSchemaProps root = schema(kind);
         StringBuilder text =
                 new StringBuilder("\n## " + kind.getSpec().getNames().getKind() + "\n\n" + root.getDescription()
@@ -103,16 +144,25 @@ class ApiPageTest {
             text.append("\nBeside the limits of each field, `kubectl apply` checks these rules:\n\n");
             rules.forEach(rule -> text.append("- ").append(escaped(rule)).append('\n'));
         }
-        fields("spec", part(root, "spec")).forEach(field -> text.append(entry(field)));
+        List<Field> fields = fields("spec", part(root, "spec"));
         if (root.getProperties().containsKey("status")) {
-            fields("status", part(root, "status")).forEach(field -> text.append(entry(field)));
+            fields.addAll(fields("status", part(root, "status")));
+        }
+        String name = kind.getSpec().getNames().getKind();
+        for (Field field : fields) {
+            String body = structures.link(name, field).orElseGet(() -> entry(field));
+            text.append(heading(field)).append(body).append('\n');
         }
         return text.toString();
     }
 
     /** Only the fields directly under spec and status are on the third level, where the site's contents end. */
-    private static String entry(Field field) {
+    private static String heading(Field field) {
         String level = field.path().matches("\\w+\\.\\w+") ? "###" : "####";
+        return "\n" + level + " `" + field.path() + "`\n\n";
+    }
+
+    private static String entry(Field field) {
         String facts = Stream.of("*" + type(field.schema()) + "*", fallback(field), escaped(limits(field.schema())))
                 .filter(fact -> !fact.isEmpty())
                 .collect(Collectors.joining("; "));
@@ -120,14 +170,13 @@ class ApiPageTest {
                         Objects.requireNonNullElse(field.schema().getDescription(), ""))
                 .replaceAll("")
                 .strip();
-        return Stream.of(level + " `" + field.path() + "`", facts, escaped(description))
-                .filter(paragraph -> !paragraph.isEmpty())
-                .collect(Collectors.joining("\n\n", "\n", "\n"));
+        return description.isEmpty() ? facts : facts + "\n\n" + escaped(description);
     }
 
     private static String type(JSONSchemaProps field) {
         if (field.getItems() != null) {
-            return "list of " + type(field.getItems().getSchema()) + "s";
+            String item = type(field.getItems().getSchema());
+            return "list of " + item.replace(" or ", "s or ") + "s";
         }
         if (field.getAdditionalProperties() != null) {
             return "map";
@@ -139,7 +188,7 @@ class ApiPageTest {
 
     private static String fallback(Field field) {
         if (field.schema().getDefault() != null) {
-            return "default `" + field.schema().getDefault() + "`";
+            return "default `" + field.schema().getDefault().toString().replace("\"", "") + "`";
         }
         if (field.path().startsWith("status")) {
             return "";

@@ -1,5 +1,5 @@
-# A cluster for production: replicas in different zones, TLS, a user, and a NetworkPolicy.
-# docs/user/PRODUCTION.md creates what it needs: the namespace, the Secrets orders-tls and orders-app, and the roles of role.yaml.
+# A cluster with replicas in different zones, TLS, a user, and a NetworkPolicy. For a new cluster, take production-sharded.yaml.
+# It needs the namespace shop, the Secrets orders-tls and orders-app, and the roles of role.yaml.
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
 metadata:

@@ -59,9 +59,9 @@ class SamplesIT {
         List<GenericKubernetesResource> objects = objects(sample);
 
         assertThat(objects).isNotEmpty();
-        // CommandsIT applies the NetworkPolicy of the production cluster, and creates its namespace.
+        // NetworkPoliciesIT and the tests of the production guides apply Kubernetes' own kinds.
         for (GenericKubernetesResource object : objects.stream()
-                .filter(object -> !object.getKind().equals("NetworkPolicy"))
+                .filter(object -> object.getApiVersion().startsWith(ValkeyKind.GROUP))
                 .toList()) {
             if (object.getMetadata().getNamespace() != null) {
                 object.getMetadata().setNamespace("default");

@@ -129,13 +129,14 @@ class CommandsIT {
     @Test
     void manifestsOnPagesApply(Scenario scenario) throws IOException {
         int applied = 0;
-        for (String page : Pages.all()) {
+        for (String page :
+                Pages.all().stream().filter(name -> !Guide.isGuide(name)).toList()) {
             for (Pages.Block block : Pages.blocks(page, "yaml")) {
                 // This instance has no cert-manager. "./dev bench tls" runs its example.
                 if (block.commands().contains("apiVersion:")
                         && !block.commands().contains("cert-manager.io/")) {
                     Path file = folder.resolve("manifest-" + applied + ".yaml");
-                    // The namespace of the production cluster exists only while its page is followed.
+                    // The namespace that examples name does not exist here.
                     Files.writeString(file, block.commands().replace("namespace: shop", "namespace: default"));
                     scenario.bench().kubectl().run("apply", "--dry-run=server", "-f", file.toString());
                     applied++;
@@ -155,7 +156,7 @@ class CommandsIT {
     private static List<Pages.Block> blocks() {
         return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
                 .distinct()
-                .filter(page -> !DataPagesIT.PAGES.contains(page))
+                .filter(page -> !DataPagesIT.PAGES.contains(page) && !Guide.isGuide(page))
                 .flatMap(page -> Pages.blocks(page).stream())
                 .toList();
     }
@@ -206,8 +207,7 @@ class CommandsIT {
                         "valkeycluster/legacy",
                         "job/secure-benchmark",
                         "secret/secure-tls",
-                        "secret/shop-password",
-                        "namespace/shop");
+                        "secret/shop-password");
         scenario.bench().kubectl().run("uncordon", "node3");
         scenario.bench().client().namespaces().withName("my-app").delete();
         scenario.bench()

@@ -102,7 +102,7 @@ class PagesTest {
         assertThat(missing).as("paths that " + page + " names").isEmpty();
     }
 
-    /** docs/user/START.md replaces it with {@code sed}. */
+    /** docs/user/UPGRADING.md replaces it with {@code sed}. */
     @Test
     void theManifestHasOneImage() throws IOException {
         assertThat(Files.readString(Pages.ROOT.resolve("deploy/operator.yaml"))).containsOnlyOnce("image: ");

@@ -124,6 +124,10 @@ record Goal(Tenant tenant) {
                     "a revoked login on " + name,
                     Specs.reader(door, changes - 1).opens(address),
                     false);
+            tenant.specs()
+                    .ofGuide()
+                    .map(shipped -> shipped.application(door))
+                    .ifPresent(app -> expect(gaps, "the guide's login on " + name, app.opens(address), true));
             expect(gaps, "no login on " + name, new Door(Optional.empty(), door.tls()).opens(address), false);
         }
     }

@@ -30,7 +30,7 @@ final class Seeds {
                 .toList();
     }
 
-    /** Finds a short list. It takes the week with the most new pairs, again and again. */
+    /** Finds a short list. It takes the week with the most new pairs, again and again, and last a week of the guides. */
     static List<Long> search() {
         List<List<Enum<?>>> pairs = List.copyOf(Coverage.allowed());
         Map<List<Enum<?>>, Integer> index = new HashMap<>();
@@ -52,6 +52,7 @@ final class Seeds {
             BitSet covered = (BitSet) best.clone();
             weeks.forEach(week -> week.andNot(covered));
         }
+        seeds.add(Week.FIRST_OF_GUIDES);
         return seeds;
     }
 }

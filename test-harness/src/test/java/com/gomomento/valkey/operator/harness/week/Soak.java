@@ -58,7 +58,7 @@ class Soak {
     }
 
     private static long freshSeed() {
-        return ThreadLocalRandom.current().nextLong(1_000_000, 999_000_000);
+        return ThreadLocalRandom.current().nextLong(1_000_000, Week.FIRST_OF_GUIDES);
     }
 
     private static Optional<Long> option(String name) {

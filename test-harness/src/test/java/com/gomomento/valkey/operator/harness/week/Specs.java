@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.week;
 
+import com.gomomento.valkey.operator.harness.docs.Guide;
 import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.Machines;
 import com.gomomento.valkey.operator.harness.scenario.Manifests;
@@ -13,21 +14,27 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The manifests of a {@link Shape}, as its user would keep them in Git.
  *
  * @param millicores for a server, its exporter and its sidecar together
  * @param sidecar whether each pod has a sidecar
+ * @param guide the production guide whose manifest the user began with
  */
-record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
+record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Optional<Guide> guide) {
 
     static final String DOMAIN = "shop.example.com";
 
     private static final int EXPORTER_MEBIBYTES = 32;
 
     Specs with(Shape next) {
-        return new Specs(namespace, next, millicores, sidecar);
+        return new Specs(namespace, next, millicores, sidecar, guide);
+    }
+
+    Optional<GuideSpecs> ofGuide() {
+        return guide.map(followed -> new GuideSpecs(followed, this));
     }
 
     /** A restore and an import need a cluster of another name. */
@@ -72,7 +79,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
             spec.put("repository", "docker.io/local/valkey-modules");
             spec.put("modules", List.of(RealModules.item("hellotype")));
         }
-        return spec;
+        return ofGuide().map(GuideSpecs::image).orElse(spec);
     }
 
     /** The ValkeyImage and the ValkeyConfig have the name of the namespace. */
@@ -101,7 +108,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
                             "resources",
                             resources(sidecarMillicores(), sidecarMebibytes()))));
         }
-        return spec;
+        return ofGuide().map(shipped -> shipped.config(spec)).orElse(spec);
     }
 
     Map<String, Object> cluster(String role, Map<String, Object> store) {
@@ -120,7 +127,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
                         default -> Map.of();
                     });
         }
-        return spec;
+        return ofGuide().map(shipped -> shipped.cluster(spec)).orElse(spec);
     }
 
     private List<Object> users(String role) {
@@ -159,6 +166,10 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
     }
 
     ResourceQuota quota(int servers) {
+        return ofGuide().map(shipped -> shipped.quota(servers)).orElseGet(() -> tightQuota(servers));
+    }
+
+    private ResourceQuota tightQuota(int servers) {
         boolean exporter = shape.has(Feature.EXPORTER);
         Map<String, Quantity> hard = new HashMap<>(Map.of("pods", new Quantity(Integer.toString(servers))));
         resources(
@@ -194,7 +205,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar) {
                 """.formatted(namespace), LimitRange.class);
     }
 
-    private int serverMillicores() {
+    int serverMillicores() {
         return millicores - exporterMillicores() - sidecarMillicores();
     }
 

@@ -68,6 +68,7 @@ final class Tenant implements AutoCloseable {
         if (shape.has(Feature.LIMIT_RANGE)) {
             apply(specs.limitRange());
         }
+        specs.ofGuide().ifPresent(shipped -> shipped.createRoles(scenario));
         makeRoom(specs, shape.pods() + 1);
         issueCertificate();
         applyAll();
@@ -195,6 +196,7 @@ final class Tenant implements AutoCloseable {
 
     /** Applies all manifests as they should be, which takes a wrong change back. */
     void applyAll() {
+        specs.ofGuide().ifPresent(shipped -> shipped.applySurroundings(scenario));
         certificate.ifPresent(files -> scenario.secret(specs.tlsSecret(), files.data("")));
         apply(shared(ValkeyKind.IMAGE, specs.image()));
         apply(shared(ValkeyKind.CONFIG, specs.config(base.name())));

@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.harness.week;
 
+import com.gomomento.valkey.operator.harness.docs.Guide;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -16,8 +18,13 @@ import java.util.stream.Stream;
  */
 record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
 
-    static final int CLUSTERS = 4;
     static final int DAYS = 7;
+
+    /** The weeks from this seed on begin with the manifests of the production guides. Fresh seeds are lower. */
+    static final long FIRST_OF_GUIDES = 999_000_000;
+
+    private static final List<Guide> GUIDES = List.of(Guide.values());
+    private static final int CLUSTERS = 4;
 
     /** Three Kubernetes nodes offer 2,000 each on the smallest machine. The rest is for operators, and for pods that need a certain node. */
     private static final int MILLICORES = 4_800;
@@ -27,17 +34,18 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     static Week draw(long seed) {
         // The first numbers of Random hardly differ between neighbouring seeds.
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        List<Shape> shapes = shapes(random);
-        boolean upgrades = random.nextInt(5) < 2;
+        boolean ofGuides = seed >= FIRST_OF_GUIDES;
+        List<Shape> shapes = ofGuides ? shapesOfGuides() : shapes(random);
+        boolean upgrades = !ofGuides && random.nextInt(5) < 2;
         List<List<Day>> clusters =
                 shapes.stream().<List<Day>>map(_ -> new ArrayList<>()).toList();
         for (int day = 0; day < DAYS; day++) {
             Fault ofDay = pick(Arrays.stream(Fault.values()), random);
-            for (int i = 0; i < CLUSTERS; i++) {
+            for (int i = 0; i < shapes.size(); i++) {
                 Shape shape = shapes.get(i);
                 List<Day> days = clusters.get(i);
                 Operation operation =
-                        upgrades && day == 0 ? Operation.UPGRADE_OPERATOR : operation(shape, days, random);
+                        upgrades && day == 0 ? Operation.UPGRADE_OPERATOR : operation(shape, days, ofGuides, random);
                 Fault fault = ofDay.isShared()
                         ? ofDay
                         : pick(
@@ -49,6 +57,15 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
             }
         }
         return new Week(seed, clusters, fairMillicores(clusters));
+    }
+
+    /** Returns the guide whose manifest a cluster begins with. */
+    Optional<Guide> guide(int cluster) {
+        return seed >= FIRST_OF_GUIDES ? Optional.of(GUIDES.get(cluster)) : Optional.empty();
+    }
+
+    private static List<Shape> shapesOfGuides() {
+        return new ArrayList<>(GUIDES.stream().map(GuideSpecs::shape).toList());
     }
 
     private static List<Shape> shapes(Random random) {
@@ -64,10 +81,11 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     }
 
     /** No cluster has an operation twice in a week, so that more of them meet. */
-    private static Operation operation(Shape shape, List<Day> earlier, Random random) {
+    private static Operation operation(Shape shape, List<Day> earlier, boolean keepsVolumes, Random random) {
         return pick(
                 Arrays.stream(Operation.values())
                         .filter(operation -> operation != Operation.UPGRADE_OPERATOR && operation.suits(shape))
+                        .filter(operation -> !keepsVolumes || operation != Operation.SWITCH_VOLUMES)
                         .filter(operation -> earlier.stream().noneMatch(day -> day.operation() == operation)),
                 random);
     }

@@ -71,7 +71,7 @@ final class WeekRun {
     }
 
     private void setUp(Path scratch) {
-        for (int i = 0; i < Week.CLUSTERS; i++) {
+        for (int i = 0; i < week.clusters().size(); i++) {
             Day first = week.clusters().get(i).getFirst();
             Scenario scenario = bench.begin("week-" + i);
             // Those that share one come first.
@@ -81,7 +81,8 @@ final class WeekRun {
             Authority authority = Authority.root(scratch.resolve(scenario.namespace()));
             // The last release does not know sidecars.
             boolean sidecar = first.before().has(Feature.EXPORTER) && !week.beginsWithLastRelease();
-            Specs specs = new Specs(scenario.namespace(), first.before(), week.millicoresOfAPod(), sidecar);
+            Specs specs =
+                    new Specs(scenario.namespace(), first.before(), week.millicoresOfAPod(), sidecar, week.guide(i));
             Tenant tenant = new Tenant(scenario, specs, bases.getLast(), s3, authority);
             runs.put(i, new TenantRun(tenant, first));
             say("cluster " + i + " is " + first.before());

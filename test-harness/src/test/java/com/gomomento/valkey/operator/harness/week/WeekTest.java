@@ -2,9 +2,15 @@ package com.gomomento.valkey.operator.harness.week;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.gomomento.valkey.operator.harness.docs.Guide;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,6 +34,47 @@ class WeekTest {
         Seeds.listed().forEach(seed -> Week.draw(seed).allDays().forEach(coverage::add));
 
         assertThat(coverage.missing()).isEmpty();
+    }
+
+    @Test
+    void aListedWeekBeginsWithBothGuides() throws IOException {
+        List<Shape> shapes = Week.draw(Week.FIRST_OF_GUIDES).clusters().stream()
+                .map(days -> days.getFirst().before())
+                .toList();
+
+        assertThat(Seeds.listed()).contains(Week.FIRST_OF_GUIDES);
+        assertThat(shapes).hasSize(2).allMatch(Shape::isAllowed);
+        assertThat(shapes.getFirst().features()).contains(Feature.SEVERAL_SHARDS);
+        assertThat(shapes.getLast().features()).contains(Feature.STANDALONE);
+        for (Shape shape : shapes) {
+            assertThat(shape.features())
+                    .contains(
+                            Feature.REPLICAS,
+                            Feature.USERS,
+                            Feature.TLS,
+                            Feature.VOLUMES,
+                            Feature.BACKUPS,
+                            Feature.QUOTA,
+                            Feature.POD_SECURITY,
+                            Feature.TWO_OPERATORS);
+        }
+    }
+
+    @Test
+    void aGuidesClusterKeepsItsSettingsButNotItsStoreOrSize() {
+        Specs specs = new Specs("here", GuideSpecs.shape(Guide.QUEUE), 250, false, Optional.of(Guide.QUEUE));
+
+        JsonNode cluster = new ObjectMapper().valueToTree(specs.cluster("all", Map.of("s3", "local")));
+
+        assertThat(cluster.findValuesAsText("username")).containsExactly("app", "tester", "reader0");
+        assertThat(cluster.at("/backup/store/s3").asText()).isEqualTo("local");
+        assertThat(cluster.at("/backup/onShardLoss").asText()).isEqualTo("Empty");
+        assertThat(cluster.at("/placement/zoneSpread").asText()).isEqualTo("required");
+        assertThat(specs.config("base")).containsEntry("valkey", Map.of("maxmemory-policy", "noeviction"));
+        assertThat(specs.quota(3).getSpec().getHard())
+                .containsEntry("requests.cpu", new Quantity("1600m"))
+                .containsEntry("requests.memory", new Quantity("1Gi"))
+                .containsEntry("requests.storage", new Quantity("640Mi"));
     }
 
     @Test

@@ -1,0 +1,19 @@
+package com.gomomento.valkey.operator.harness.docs;
+
+import com.gomomento.valkey.operator.harness.scenario.DisturbsOperator;
+import com.gomomento.valkey.operator.harness.scenario.Scenario;
+import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows docs/user/JOB_QUEUE.md, which starts a second operator. */
+@ScenarioTest
+@DisturbsOperator
+class JobQueueGuideIT {
+    @Test
+    void theGuideWorks(Scenario scenario, @TempDir Path folder) throws IOException, InterruptedException {
+        new GuideRun(Guide.QUEUE, scenario, folder).follow();
+    }
+}

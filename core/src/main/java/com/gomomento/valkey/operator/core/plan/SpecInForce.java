@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * The one spec with which a step plans and acts. It is the written spec if that is valid, and otherwise the last valid one, which
- * {@code status.specInForce} stores. So nothing of an invalid spec takes effect, and repairs go on (invariant S16).
+ * {@code status.specInForce} stores. So repairs go on, and nothing of an invalid spec takes effect but an {@code onShardLoss} that keeps data
+ * (invariant S16).
  *
  * <p>Some faults show only when the rules have run, such as a directive that the servers refuse. So a new spec gives up neither volumes
  * nor backups until it has been stored, which happens after a plan without such a fault.
@@ -97,8 +98,8 @@ public final class SpecInForce {
                     Source.WRITTEN,
                     fault);
         }
-        ClusterDeclaration declaration =
-                stored.map(old -> old.inPlaceOf(written)).orElseGet(() -> asPodsShow(written, observation));
+        ClusterDeclaration declaration = stored.map(old -> heedingShardLoss(old.inPlaceOf(written), written))
+                .orElseGet(() -> asPodsShow(written, observation));
         if (earlier.isEmpty()) {
             return new SpecInForce(declaration, SpecFromPods.of(declaration, observation), Source.PODS, fault);
         }
@@ -200,7 +201,20 @@ public final class SpecInForce {
                 .or(details::storage);
         DeclarationDetails kept =
                 details.withStorage(storage).withBackup(before.backup().or(details::backup));
-        return kept.equals(details) ? written : written.withDetails(kept);
+        return kept.equals(details) ? written : heedingShardLoss(written.withDetails(kept), written);
+    }
+
+    /** A shard that has come back empty is never refilled. So a written {@code onShardLoss} that prevents this does not wait to be stored. */
+    private static ClusterDeclaration heedingShardLoss(ClusterDeclaration inForce, ClusterDeclaration written) {
+        return written.details()
+                .backup()
+                .map(BackupSpec::onShardLoss)
+                .filter(choice -> choice != BackupSpec.OnShardLoss.EMPTY)
+                .flatMap(choice -> inForce.details()
+                        .backup()
+                        .map(old -> new BackupSpec(old.store(), old.schedule(), old.retention(), choice, old.fault())))
+                .map(backup -> inForce.withDetails(inForce.details().withBackup(Optional.of(backup))))
+                .orElse(inForce);
     }
 
     /** Returns the declaration of a cluster that was Invalid before any spec was stored. Its volumes stay as they are, and no backup expires. */

@@ -4,6 +4,10 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupSpec.OnShardLoss;
+import com.gomomento.valkey.operator.core.backup.Backups;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -12,6 +16,7 @@ import com.gomomento.valkey.operator.core.volume.Storage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each plan here is that of a new operator, which knows only the status that the last one has written. */
@@ -121,6 +126,41 @@ class SpecInForceTest {
 
         assertThat(plan.status().state()).isEqualTo(ClusterState.INVALID);
         assertThat(only(KubernetesAction.CreateMember.class, plan)).isEmpty();
+    }
+
+    /** The status tells users to ask for a restore and then to skip a volume. The annotation must not overtake that edit. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, EMPTY, RESTORE, RESTORE",
+        "false, EMPTY, RESTORE, RESTORE",
+        "false, EMPTY, WAIT, WAIT",
+        "false, WAIT, RESTORE, RESTORE",
+        "true, RESTORE, EMPTY, RESTORE",
+        "false, RESTORE, EMPTY, RESTORE"
+    })
+    void onlyAnOnShardLossThatKeepsDataCountsBeforeItIsStored(
+            boolean valid, OnShardLoss stored, OnShardLoss written, OnShardLoss inForce) {
+        world.backup = backup(stored, BackupSpec.Retention.FOR_EVER);
+        scene.generation++;
+        step();
+        world.backup = backup(written, new BackupSpec.Retention(Optional.of(1), Optional.empty()));
+        scene.generation++;
+        if (!valid) {
+            editInvalidly();
+        }
+
+        SpecInForce chosen = SpecInForce.of(
+                scene.declaration().withDetails(DeclarationDetails.NONE.withBackup(world.backup)),
+                scene.input().resolution(),
+                scene.observation(),
+                scene.told,
+                Ledger.EMPTY);
+
+        assertThat(chosen.declaration().details().backup()).isEqualTo(backup(inForce, BackupSpec.Retention.FOR_EVER));
+    }
+
+    private static Optional<BackupSpec> backup(OnShardLoss choice, BackupSpec.Retention retention) {
+        return Optional.of(new BackupSpec(Backups.VOLUME, Optional.empty(), retention, choice, Optional.empty()));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.observe.Machine;
@@ -111,6 +112,20 @@ class SidecarsTest {
 
         changeTo("proxy:2");
         assertThat(ofNewPod(after(0))).as("a correction gets its own try").isEqualTo(proxy("proxy:2"));
+    }
+
+    @Test
+    void aRepairDoesWithoutAnExporterThatCannotStart() {
+        scene.sidecars = List.of();
+        scene.exporter = Optional.of(new Exporter("exporter:1", "100m", "64Mi", Optional.empty()));
+        replica.vanished();
+        assertThat(only(after(0), CreateMember.class).spec().server().exporter())
+                .isPresent();
+        SceneNode held = blockedSuccessor();
+        assertThat(only(after(31), DeletePod.class).name()).isEqualTo(held.name);
+        held.vanished();
+        assertThat(only(after(5), CreateMember.class).spec().server().exporter())
+                .isEmpty();
     }
 
     /** An operator that has not seen the failure would otherwise delete the pod as outdated. */

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -95,6 +96,7 @@ public final class Scene {
     public Instant now = NOW;
     public List<AclUser> users = List.of();
     public List<Sidecar> sidecars = List.of();
+    public Optional<Exporter> exporter = Optional.empty();
     public SortedMap<String, String> directives = new TreeMap<>();
 
     public SortedMap<String, String> podAnnotations = new TreeMap<>();
@@ -180,6 +182,7 @@ public final class Scene {
                                 ServerVersion.parse(release.orElse(version)),
                                 resources,
                                 directives)
+                        .withExporter(exporter)
                         .withSidecars(sidecars),
                 placement,
                 users,

@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.time.Duration;
@@ -333,6 +334,7 @@ public final class SceneNode {
         }
         Sidecar.fingerprint(sidecars.orElse(scene.sidecars))
                 .ifPresent(digest -> annotations.put(Markers.SIDECARS, digest.hex()));
+        scene.exporter.ifPresent(exporter -> annotations.put(Markers.EXPORTER, ExporterNote.text(exporter)));
         origin.ifPresent(hex -> annotations.put(Markers.ORIGIN, hex));
         told.ifPresent(text -> annotations.put(Markers.DIRECTIVES_TOLD, text));
         return annotations;

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 public final class Volumes {
 
     private final VolumeView view;
+    private final SortedMap<String, VolumeReader> readers;
     private final List<Volume> own = new ArrayList<>();
     private final List<Volume> left = new ArrayList<>();
     private final Map<String, Member> users = new HashMap<>();
@@ -28,6 +29,8 @@ public final class Volumes {
 
     Volumes(String clusterUid, KubernetesView kubernetes, SortedMap<NodeName, Member> members) {
         view = kubernetes.volumes();
+        readers = new TreeMap<>(view.readers());
+        readers.keySet().removeIf(VolumeReader::isTrial);
         if (view.volumes().isEmpty()) {
             return;
         }
@@ -89,8 +92,7 @@ public final class Volumes {
 
     /** Returns the pods that read volumes, by the name of the volume. */
     public SortedMap<String, VolumeReader> readers() {
-        SortedMap<String, VolumeReader> readers = new TreeMap<>(view.readers());
-        readers.keySet().removeIf(VolumeReader::isTrial);
+
         return readers;
     }
 

@@ -6,9 +6,11 @@ import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
+import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -21,7 +23,8 @@ import java.util.Optional;
 
 /**
  * Limits the harm that a broken sidecar does. The kubelet starts a server only after its sidecars, so a seat without a server gets a pod without
- * sidecars if a pod with them can't start. That pod is outdated, and a rolling update tries the sidecars again beside it.
+ * sidecars if a pod with them can't start. That pod is outdated, and a rolling update tries the sidecars again beside it. For such
+ * a repair, the exporter counts as a sidecar.
  */
 public final class BrokenSidecars {
 
@@ -38,9 +41,6 @@ public final class BrokenSidecars {
     /** A sidecar counts as healthy once it has run for this long. */
     private static final Duration STEADY = Duration.ofMinutes(1);
 
-    /** This many refusals in a row take 7 s. A quota has noticed by then that the old pod is gone. */
-    private static final int REFUSALS = 4;
-
     private BrokenSidecars() {}
 
     /** Names a seat in its cluster. */
@@ -49,7 +49,8 @@ public final class BrokenSidecars {
     /** True if a member's pod has sidecars, and its kubelet can't start one of the containers. */
     public static boolean mayHoldUp(Member member) {
         return member.blocked()
-                && sidecars(member).isPresent()
+                && (sidecars(member).isPresent()
+                        || member.pod().flatMap(ServerConfig::exporter).isPresent())
                 && member.pod()
                         .flatMap(PodView::trouble)
                         .filter(PodView.Waiting.class::isInstance)
@@ -71,14 +72,14 @@ public final class BrokenSidecars {
 
     /** True if the new pod of this name must do without the spec's sidecars. */
     static boolean areLeftOut(Shard shard, int ordinal, NodeName name, Situation situation) {
-        if (situation.spec().server().sidecars().isEmpty()
+        if (!PodInputs.hasSidecars(situation.spec().resolved())
                 || !situation.formed()
                 || shard.seats().stream().anyMatch(seat -> seat.ordinal() == ordinal && hasServer(seat))) {
             return false;
         }
         boolean refused = Optional.ofNullable(
                         situation.ledger().refusals().get(KubernetesAction.CreateMember.key(name)))
-                .filter(refusal -> refusal.definite() && refusal.times() >= REFUSALS && !Quotas.refuseAnySize(refusal))
+                .filter(refusal -> refusal.definite() && Quotas.lasts(refusal) && !Quotas.refuseAnySize(refusal))
                 .isPresent();
         return refused
                 || situation

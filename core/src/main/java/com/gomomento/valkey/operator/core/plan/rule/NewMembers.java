@@ -68,7 +68,7 @@ public final class NewMembers {
                 .specOf(shard.id())
                 .withDirectives(inputs.directives().forNew());
         ClusterSpec spec =
-                BrokenSidecars.areLeftOut(shard, ordinal, name, situation) ? wanted.withoutSidecars() : wanted;
+                BrokenSidecars.areLeftOut(shard, ordinal, name, situation) ? PodInputs.serverAlone(wanted) : wanted;
         KubernetesAction.CreateMember member = new KubernetesAction.CreateMember(
                 name,
                 shard.id(),

@@ -12,7 +12,15 @@ public final class Quotas {
     private static final Pattern OF_ANY_SIZE =
             Pattern.compile("exceeded quota.*(pods|persistentvolumeclaims|storage)=");
 
+    /** This many refusals in a row take 7 s. By then a quota has noticed that an old pod is gone, and the API server's throttling is over. */
+    private static final int LASTING = 4;
+
     private Quotas() {}
+
+    /** True if a pod has been refused so often that waiting will not help. */
+    public static boolean lasts(Ledger.Refusal refusal) {
+        return refusal.times() >= LASTING;
+    }
 
     /** True if a quota has refused a pod. The refusal of a claim does not count, because deleting a pod makes no room for a claim. */
     public static boolean lackRoomForPod(Ledger.Refusal refusal) {

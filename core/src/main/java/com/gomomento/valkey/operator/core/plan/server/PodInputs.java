@@ -94,13 +94,22 @@ public record PodInputs(
         return member.pod().filter(templates::differsInSizeOnly).isPresent();
     }
 
+    /** Returns a spec whose pods have neither sidecars nor an exporter. The server waits for each of those before it starts. */
+    public static ClusterSpec serverAlone(ClusterSpec spec) {
+        return spec.withServer(spec.server().withExporter(Optional.empty())).withoutSidecars();
+    }
+
+    /** True if the pods of a spec have sidecars. The exporter counts as one. */
+    public static boolean hasSidecars(ClusterSpec spec) {
+        return !spec.server().sidecars().isEmpty() || spec.server().exporter().isPresent();
+    }
+
     /** True if the spec has sidecars, and a member's pod was made from all current inputs but those. */
     public boolean lacksOnlySidecars(Member member) {
         ClusterSpec wanted = templates.specOf(member.shard());
-        return !wanted.server().sidecars().isEmpty()
+        return hasSidecars(wanted)
                 && member.pod()
-                        .filter(pod ->
-                                pod.template().equals(Optional.of(ServerConfig.template(wanted.withoutSidecars()))))
+                        .filter(pod -> pod.template().equals(Optional.of(ServerConfig.template(serverAlone(wanted)))))
                         .filter(pod -> templates.isOfThisOrigin(pod) && !volumes.waitsInVain(pod))
                         .filter(pod -> directivesForNew.equals(pod.annotations().get(Markers.DIRECTIVES)))
                         .isPresent();

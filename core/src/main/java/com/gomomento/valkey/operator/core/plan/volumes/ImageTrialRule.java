@@ -45,9 +45,6 @@ public final class ImageTrialRule implements Rule.Repair {
     /** After an upgrade of the operator, the trials of all clusters are spread over this time. */
     private static final Duration SPREAD = Duration.ofMinutes(10);
 
-    /** This many refusals in a row take 7 s, which outlasts the API server's throttling. */
-    private static final int REFUSALS = 4;
-
     /** The kubelet's reasons, such as ErrImagePull, InvalidImageName and CreateContainerConfigError. */
     private static final Pattern CANNOT_START = Pattern.compile("Image|Container\\w*Error");
 
@@ -158,7 +155,7 @@ public final class ImageTrialRule implements Rule.Repair {
         if (refusal.filter(Quotas::lackRoomForPod).isPresent()) {
             // In an outage, the servers that have ended leave room for the readers.
             note(undecided(name, situation), situation, draft);
-        } else if (refusal.filter(last -> last.times() >= REFUSALS).isPresent()) {
+        } else if (refusal.filter(Quotas::lasts).isPresent()) {
             note(failed(name, refusal.get().reason(), situation), situation, draft);
         } else {
             draft.actQuietly(read);

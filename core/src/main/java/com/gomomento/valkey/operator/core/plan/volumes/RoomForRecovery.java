@@ -44,9 +44,6 @@ record RoomForRecovery(Situation situation, Draft draft) {
 
     private static final Duration PAUSE = Duration.ofMinutes(15);
 
-    /** A quota counts as full after this many refusals in a row, which take 7 s. */
-    private static final int REFUSALS = 4;
-
     /** How the scheduler says that other pods are in the way. */
     private static final Pattern CROWDED = Pattern.compile("Insufficient|Too many pods|anti-affinity|max volume count");
 
@@ -198,7 +195,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
         String key = new VolumeAction.Read(volume, situation.spec().placement()).key();
         return Stream.ofNullable(situation.ledger().refusals().get(key))
                 .filter(Quotas::lackRoomForPod)
-                .map(refusal -> new Lack(volume, Optional.empty(), refusal.times() >= REFUSALS));
+                .map(refusal -> new Lack(volume, Optional.empty(), Quotas.lasts(refusal)));
     }
 
     private Stream<Lack> crowded(Volume volume, String words, Instant since) {

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Start;
@@ -22,7 +23,7 @@ import java.util.Optional;
 /**
  * Decides what the pod on an old volume is made from. The spec is tried first. A rolling update may have been under way, so the spec may
  * never have run. If its pod fails, the next one has the image, resources and directives of the volume's last server,
- * and no sidecars.
+ * and neither sidecars nor an exporter.
  */
 record StartSpec(Volume volume, Situation situation) {
 
@@ -57,8 +58,8 @@ record StartSpec(Volume volume, Situation situation) {
         if (hasFailed()
                 && earlier()
                         .map(ServerConfig::template)
-                        .equals(Optional.of(ServerConfig.template(wanted().withoutSidecars())))
-                && !situation.spec().server().sidecars().isEmpty()) {
+                        .equals(Optional.of(ServerConfig.template(PodInputs.serverAlone(wanted()))))
+                && PodInputs.hasSidecars(wanted())) {
             return " without sidecars, because a pod with them has failed";
         }
         return earlier().filter(this::isNeeded).isEmpty()
@@ -98,7 +99,8 @@ record StartSpec(Volume volume, Situation situation) {
         ClusterSpec wanted = wanted();
         return LastPod.server(volume, situation)
                 .map(wanted::withServer)
-                .or(() -> Optional.of(wanted.withoutSidecars()))
+                .or(() -> Optional.of(wanted))
+                .map(PodInputs::serverAlone)
                 .filter(earlier -> !ServerConfig.template(earlier).equals(ServerConfig.template(wanted))
                         || !ServerConfig.directives(earlier).equals(ServerConfig.directives(wanted)));
     }

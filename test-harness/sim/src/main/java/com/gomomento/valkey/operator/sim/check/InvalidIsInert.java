@@ -94,11 +94,13 @@ public final class InvalidIsInert extends Invariant {
         }
     }
 
-    /** A repair may leave out the sidecars of valid inputs. */
+    /** A repair may leave out the sidecars and the exporter of valid inputs. */
     private void allow(String cluster, ClusterSpec spec) {
         Set<String> templates = usable.computeIfAbsent(cluster, _ -> new TreeSet<>());
         templates.add(ServerConfig.template(spec).hex());
-        templates.add(ServerConfig.template(spec.withoutSidecars()).hex());
+        templates.add(ServerConfig.template(spec.withServer(spec.server().withExporter(Optional.empty()))
+                        .withoutSidecars())
+                .hex());
     }
 
     @Override

@@ -91,7 +91,9 @@ final class PodStarter {
             timeline.after(RETRY_MILLIS, () -> start(pod, machine));
             return;
         }
-        if (sidecarsBroken && pod.pod().annotations().containsKey(Markers.SIDECARS)) {
+        if (sidecarsBroken
+                && (pod.pod().annotations().containsKey(Markers.SIDECARS)
+                        || pod.pod().annotations().containsKey(Markers.EXPORTER))) {
             machines.setState(
                     pod, state -> state.troubled(new PodView.Waiting("ErrImagePull", "container proxy: not found")));
             timeline.after(RETRY_MILLIS, () -> start(pod, machine));

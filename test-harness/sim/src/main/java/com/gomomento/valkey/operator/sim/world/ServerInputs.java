@@ -1,8 +1,10 @@
 package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,7 +18,14 @@ import java.util.TreeMap;
  * @param evicts true if full servers evict keys
  * @param sidecars what runs beside each server
  */
-record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean evicts, List<Sidecar> sidecars) {
+record ServerInputs(
+        int atStart,
+        int live,
+        Poison poison,
+        int mebibytes,
+        boolean evicts,
+        List<Sidecar> sidecars,
+        Optional<Exporter> exporter) {
 
     /** Names a module that does not exist. Only a server that starts finds that out, and ends at once. */
     static final String POISON = "missing.so";
@@ -24,7 +33,8 @@ record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean
     /** Servers get this much at first, and never less: what they hold would not fit. */
     private static final int LEAST_MEBIBYTES = 256;
 
-    static final ServerInputs FIRST = new ServerInputs(1, 1, Poison.NONE, LEAST_MEBIBYTES, false, List.of());
+    static final ServerInputs FIRST =
+            new ServerInputs(1, 1, Poison.NONE, LEAST_MEBIBYTES, false, List.of(), Optional.empty());
 
     /** Mistakes in a configuration. */
     enum Poison {
@@ -37,28 +47,28 @@ record ServerInputs(int atStart, int live, Poison poison, int mebibytes, boolean
     }
 
     ServerInputs anotherAtStart() {
-        return new ServerInputs(atStart + 1, live, poison, mebibytes, evicts, sidecars);
+        return new ServerInputs(atStart + 1, live, poison, mebibytes, evicts, sidecars, exporter);
     }
 
     ServerInputs anotherLive() {
-        return new ServerInputs(atStart, live + 1, poison, mebibytes, evicts, sidecars);
+        return new ServerInputs(atStart, live + 1, poison, mebibytes, evicts, sidecars, exporter);
     }
 
     ServerInputs with(Poison other) {
-        return new ServerInputs(atStart, live, other, mebibytes, evicts, sidecars);
+        return new ServerInputs(atStart, live, other, mebibytes, evicts, sidecars, exporter);
     }
 
     /** Changes the size of the servers; {@code steps} is 0 or more. */
     ServerInputs withMemory(int steps) {
-        return new ServerInputs(atStart, live, poison, LEAST_MEBIBYTES + 128 * steps, evicts, sidecars);
+        return new ServerInputs(atStart, live, poison, LEAST_MEBIBYTES + 128 * steps, evicts, sidecars, exporter);
     }
 
     ServerInputs evicting(boolean any) {
-        return new ServerInputs(atStart, live, poison, mebibytes, any, sidecars);
+        return new ServerInputs(atStart, live, poison, mebibytes, any, sidecars, exporter);
     }
 
-    ServerInputs withSidecars(List<Sidecar> others) {
-        return new ServerInputs(atStart, live, poison, mebibytes, evicts, others);
+    ServerInputs withSidecars(List<Sidecar> others, Optional<Exporter> otherExporter) {
+        return new ServerInputs(atStart, live, poison, mebibytes, evicts, others, otherExporter);
     }
 
     SortedMap<String, String> directives() {

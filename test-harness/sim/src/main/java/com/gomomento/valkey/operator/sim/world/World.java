@@ -2,8 +2,10 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ConfigDetails;
+import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -64,6 +66,7 @@ final class World {
     private final Optional<Volumes> volumes;
     private boolean calm;
     private List<Sidecar> sidecars = List.of();
+    private Optional<Exporter> exporter = Optional.empty();
 
     World(Scenario scenario, boolean keepTrace) {
         this(scenario, keepTrace, Program.PRODUCTION);
@@ -238,24 +241,27 @@ final class World {
 
     static Content.Config configOf(String version, ServerInputs inputs, Optional<List<UserDeclaration>> users) {
         return new Content.Config(new Catalog.Config(
-                        Optional.empty(),
-                        Optional.of("valkey-" + version),
-                        Optional.of("500m"),
-                        Optional.of(inputs.mebibytes() + "Mi"),
-                        inputs.directives(),
-                        users)
-                .withDetails(ConfigDetails.NONE
+                Optional.empty(),
+                Optional.of("valkey-" + version),
+                Optional.of("500m"),
+                Optional.of(inputs.mebibytes() + "Mi"),
+                inputs.directives(),
+                users,
+                inputs.exporter(),
+                Restrictions.NONE,
+                ConfigDetails.NONE
                         .withRollout(RolloutScenarios.LIMITS)
                         .withSidecars(Optional.of(inputs.sidecars()).filter(all -> !all.isEmpty()))));
     }
 
     /** Returns what users first ask for in each ValkeyConfig. */
     ServerInputs firstInputs() {
-        return ServerInputs.FIRST.evicting(scenario.memory().evicts()).withSidecars(sidecars);
+        return ServerInputs.FIRST.evicting(scenario.memory().evicts()).withSidecars(sidecars, exporter);
     }
 
-    /** Gives each ValkeyConfig these sidecars. Call it before the world begins. */
-    void useSidecars(List<Sidecar> all) {
+    /** Gives each ValkeyConfig these sidecars and this exporter. Call it before the world begins. */
+    void useSidecars(List<Sidecar> all, Optional<Exporter> theExporter) {
+        exporter = theExporter;
         sidecars = all;
     }
 

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.model.SlotSet;
@@ -22,20 +23,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The image of a sidecar that has run can't be pulled any more. */
+/** The image of a sidecar or an exporter that has run can't be pulled any more. */
 @Tag("long")
 class BrokenSidecarsTest {
 
     private static final List<Sidecar> PROXY = List.of(
             new Sidecar("proxy", "proxy:1", List.of(), List.of(), List.of(), List.of(), "100m", "64Mi", List.of()));
+    private static final Exporter EXPORTER = new Exporter("exporter:1", "100m", "64Mi", Optional.empty());
     private static final long BREAK_MILLIS = 25_000;
     private static final long HEAL_MILLIS = 180_000;
     private static final long SALT = 0x51de;
 
     @ParameterizedTest
-    @CsvSource({"1, 0, false, false, 1", "2, 1, false, false, 1", "2, 1, false, true, 4", "1, 1, true, true, 2"})
+    @CsvSource({
+        "1, 0, false, false, 1, false",
+        "2, 1, false, false, 1, false",
+        "2, 1, false, true, 4, false",
+        "1, 1, true, true, 2, false",
+        "2, 1, false, false, 1, true",
+        "1, 1, true, true, 2, true"
+    })
     void lostPodsComeBackWithoutSidecarsAndGetThemLater(
-            int shards, int replicas, boolean standalone, boolean volumes, int victims) {
+            int shards, int replicas, boolean standalone, boolean volumes, int victims, boolean exporter) {
         Scenario.ClusterPlan plan = new Scenario.ClusterPlan(
                 new ClusterKey("shop", "jobs"),
                 "9.1.2",
@@ -43,7 +52,8 @@ class BrokenSidecarsTest {
                 replicas,
                 standalone ? Reach.STANDALONE : Reach.DEFAULT,
                 DataSpec.NONE.withStorage(Optional.of(Storage.of("1Gi")).filter(_ -> volumes)));
-        World world = world(new Scenario(1, 2, 3, List.of(plan), List.of(), HEAL_MILLIS), BREAK_MILLIS, HEAL_MILLIS);
+        World world = world(
+                new Scenario(1, 2, 3, List.of(plan), List.of(), HEAL_MILLIS), exporter, BREAK_MILLIS, HEAL_MILLIS);
         List<ClusterStatus> seen = new ArrayList<>();
         world.timeline().after(BREAK_MILLIS + 1, () -> {
             world.invariants().faultAhead();
@@ -73,7 +83,7 @@ class BrokenSidecarsTest {
         assertThat(broken.message()).contains("container proxy");
         assertThat(world.api().list(Kind.POD))
                 .isNotEmpty()
-                .allMatch(pod -> pod.pod().annotations().containsKey(Markers.SIDECARS));
+                .allMatch(pod -> pod.pod().annotations().containsKey(exporter ? Markers.EXPORTER : Markers.SIDECARS));
     }
 
     /** {@code -Dtest.jvm.args=-Dsidecars.seeds=200} runs more worlds. */
@@ -82,7 +92,11 @@ class BrokenSidecarsTest {
         Map<Long, Object> failures = new TreeMap<>();
         for (long seed = 1; seed <= Long.getLong("sidecars.seeds", 3); seed++) {
             Dice dice = new Dice(seed ^ SALT).split();
-            World world = world(Scenarios.drawMixed(seed), dice.between(10_000, 30_000), dice.between(60_000, 100_000));
+            World world = world(
+                    Scenarios.drawMixed(seed),
+                    seed % 2 == 0,
+                    dice.between(10_000, 30_000),
+                    dice.between(60_000, 100_000));
             Course.run(world)
                     .violation()
                     .ifPresent(violation -> failures.put(world.scenario().seed(), violation));
@@ -90,9 +104,9 @@ class BrokenSidecarsTest {
         assertThat(failures).isEmpty();
     }
 
-    private static World world(Scenario scenario, long fromMillis, long untilMillis) {
+    private static World world(Scenario scenario, boolean exporter, long fromMillis, long untilMillis) {
         World world = new World(scenario, false);
-        world.useSidecars(PROXY);
+        world.useSidecars(exporter ? List.of() : PROXY, Optional.of(EXPORTER).filter(_ -> exporter));
         world.timeline().after(fromMillis, () -> world.machines().breakSidecars(true));
         world.timeline().after(untilMillis, () -> world.machines().breakSidecars(false));
         return world;

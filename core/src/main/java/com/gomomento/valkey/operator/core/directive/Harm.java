@@ -26,7 +26,7 @@ public final class Harm {
     public static Optional<String> of(String name, String value, ClusterSpec spec, long maxmemory) {
         long number = MemorySize.parseBytes(value).orElse(0L);
         long connections = 2L * spec.members() + SPARE_CONNECTIONS;
-        long ping = number(spec, "repl-ping-replica-period", 10);
+        long ping = number(spec, "repl-ping-replica-period", 1);
         long timeout = number(spec, "repl-timeout", 60);
         return switch (name) {
             case "maxclients" ->

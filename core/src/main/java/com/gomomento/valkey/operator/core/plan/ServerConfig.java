@@ -397,7 +397,7 @@ public final class ServerConfig {
      */
     public static boolean standsForElection(ClusterSpec spec, long downSeconds) {
         long factor = number(spec, "cluster-replica-validity-factor", 10);
-        Duration limit = nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 10));
+        Duration limit = nodeTimeout(spec).multipliedBy(factor + 1).plusSeconds(number(spec, PING_PERIOD, 1));
         return factor == 0 || downSeconds <= limit.toSeconds();
     }
 

@@ -49,6 +49,12 @@ class DirectiveFaultsTest {
                 .isEqualTo(refused.status().message());
     }
 
+    @Test
+    void theReplicationTimeoutIsComparedWithThePingPeriodThatServersHave() {
+        assertThat(running("", "repl-timeout", "1").plan().status().message()).contains("repl-ping-replica-period, 1,");
+        assertThat(running("", "repl-timeout", "10").plan().status().state()).isEqualTo(ClusterState.UPDATING);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "hash-max-ziplist-entries, 64",

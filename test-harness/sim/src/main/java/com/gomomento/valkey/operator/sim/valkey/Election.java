@@ -21,7 +21,7 @@ final class Election {
     private static final long LEAST_TIMEOUT_MILLIS = 2000;
     private static final long OLD_DELAY_UNIT_MILLIS = 500;
     private static final long MANUAL_TIMEOUT_MILLIS = 5000;
-    private static final long PING_REPLICA_MILLIS = 10_000;
+    private static final long PING_REPLICA_MILLIS = 1000;
     private static final int VALIDITY_FACTOR = 10;
     private static final long UNSET = Peer.NEVER;
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class MoveCheck {
 
-    /** No key may block longer, whatever the time-out is. The operator gives up a primary that hangs for 30 s. */
+    /** No key may block longer, whatever the time-out is. The operator gives up a hung primary after 30 s at the latest. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
 
     /** The part of {@code cluster-node-timeout} that a key may need. The rest is for errors of the estimate. */
@@ -162,6 +162,7 @@ public final class MoveCheck {
                 + (limits.cpuMillis() < 1000 ? ", or raise resources.cpu" : "")
                 + (pause.compareTo(LONGEST_PAUSE) <= 0
                         ? ", or accept the pause with cluster-node-timeout " + timeout
+                                + " (with one or two shards, also set spec.failover.onNodeLoss to WaitForKubernetes)"
                         : ""));
     }
 

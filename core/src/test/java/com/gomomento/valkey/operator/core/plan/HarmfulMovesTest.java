@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.MarkPod;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -69,7 +70,16 @@ class HarmfulMovesTest {
     }
 
     @Test
+    void noKeyMayBlockAPrimaryForSoLongThatTheOperatorWouldGiveItUp() {
+        scene.directives.put("cluster-node-timeout", "20000");
+        assertThat(only(after(0), MoveSlots.class).limits().nodeTimeout()).contains(Duration.ofSeconds(5));
+        scene.failover = new FailoverPolicy(FailoverPolicy.OnNodeLoss.FAST, Optional.of(12));
+        assertThat(only(after(0), MoveSlots.class).limits().nodeTimeout()).contains(Duration.ofSeconds(12));
+    }
+
+    @Test
     void aLargeKeyIsHeldUntilAllMembersAllowMoreTime() {
+        scene.failover = new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty());
         blocks(LARGE);
         assertThat(heldAfter(86_400)).contains(LARGE);
         scene.directives.put("cluster-node-timeout", "20000");

@@ -37,7 +37,8 @@ class MoveCheckTest {
         assertThat(check(5, QUARTER).refusal(HASH))
                 .contains("key \"orders\" (131 MiB, slot 12345, database 0) keeps its slot from moving: it would block"
                         + " both servers for about 11.0 s, and only 3.0 s are safe from a failover; delete or split the"
-                        + " key, or raise resources.cpu, or accept the pause with cluster-node-timeout 19000");
+                        + " key, or raise resources.cpu, or accept the pause with cluster-node-timeout 19000"
+                        + " (with one or two shards, also set spec.failover.onNodeLoss to WaitForKubernetes)");
         assertThat(check(19, QUARTER).refusal(HASH)).isEmpty();
         assertThat(check(19, QUARTER).timeout(HASH)).isEqualTo(Duration.ofMillis(14_250));
         assertThat(check(5, MoveLimits.NONE).refusal(HASH)).isEmpty();

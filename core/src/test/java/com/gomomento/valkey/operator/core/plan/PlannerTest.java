@@ -141,7 +141,8 @@ class PlannerTest {
         assertThat(plan.status().message())
                 .isEqualTo("pod " + scene.node(1, 1).name
                         + " serves, but can't become Ready again because another of its containers"
-                        + " has exited (OOMKilled: container log-agent); delete the pod to have it replaced");
+                        + " has exited (OOMKilled: container log-agent); delete the pod to have it replaced,"
+                        + " but only while another pod has a copy of its data");
         assertThat(only(plan, KubernetesAction.ApplyDisruptionBudget.class).minAvailable())
                 .isEqualTo(4);
     }

@@ -80,7 +80,7 @@ public final class ClusterNoteRule implements Rule.Repair {
                     .ifPresent(
                             backup -> draft.lost(
                                     "ValkeyBackup " + backup.name()
-                                            + " has the data of the earlier cluster of this name; to get it back, delete the cluster and any volumes of it, and create it with spec.bootstrap.restore.backupRef"));
+                                            + " has the data of the earlier cluster of this name; kubectl valkey restore puts it in place of the present data of all shards"));
         }
     }
 }

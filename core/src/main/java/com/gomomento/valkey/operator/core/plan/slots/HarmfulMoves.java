@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
+import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -17,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -165,7 +167,20 @@ final class HarmfulMoves {
         return MoveLimits.NONE
                 .withCpu(least(all, PodView.Limits::cpuMillis, MoveLimits.NONE.cpuMillis()))
                 .withMemory(least(all, PodView.Limits::memoryBytes, 0))
-                .withNodeTimeout(nodeTimeout(situation));
+                .withNodeTimeout(silenceBeforeFailover(situation));
+    }
+
+    /** With one or two primaries, the operator gives up a blocked one by itself, however far {@code cluster-node-timeout} was raised. */
+    private static Duration silenceBeforeFailover(Situation situation) {
+        FailoverPolicy policy = situation.spec().failover();
+        Duration timeout = nodeTimeout(situation);
+        if (!policy.isFast()
+                || situation.live().stream().filter(Member::ownsSlots).count() > 2) {
+            return timeout;
+        }
+        // The kubelet must confirm a hang, which takes longer than the default time-out.
+        Duration takeover = Collections.max(List.of(DEFAULT_TIMEOUT, policy.beforeTakeover()));
+        return Collections.min(List.of(timeout, takeover));
     }
 
     /** Returns the smallest limit above 0, or {@code otherwise}. A value of 0 means no limit. */

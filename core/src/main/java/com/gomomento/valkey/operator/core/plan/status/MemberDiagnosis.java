@@ -127,7 +127,8 @@ final class MemberDiagnosis {
                         + member.pod()
                                 .map(ServerExit::of)
                                 .map(ServerExit::words)
-                                .orElse("") + "); delete the pod to have it replaced");
+                                .orElse("")
+                        + "); delete the pod to have it replaced, but only while another pod has a copy of its data");
     }
 
     /** Warns, because restarting a kubelet ends the servers of its pods. */

@@ -5,6 +5,8 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SharedConfig;
 import com.gomomento.valkey.operator.core.declare.Tenant;
+import com.gomomento.valkey.operator.core.directive.Directive;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import java.util.Optional;
@@ -60,6 +62,22 @@ public final class Hold {
                         && from.memory().equals(to.memory())
                         && from.exporter().equals(to.exporter())
                         && from.sidecars().equals(to.sidecars())
-                        && ServerConfig.changesAtRunTime(from.directives(), to.directives()));
+                        && ServerConfig.changesAtRunTime(from.directives(), to.directives())
+                        && !needsRestartInItsVersion(from, to));
+    }
+
+    /** Valkey 8 reads some directives only at its start that Valkey 9 takes while it runs. */
+    private static boolean needsRestartInItsVersion(SharedConfig from, SharedConfig to) {
+        ServerVersion version;
+        try {
+            version = ServerVersion.parse(to.image().version());
+        } catch (IllegalArgumentException e) {
+            // The cluster becomes Invalid, and keeps its pods.
+            return false;
+        }
+        return to.directives().entrySet().stream()
+                .filter(wanted -> !wanted.getValue().equals(from.directives().get(wanted.getKey())))
+                .flatMap(wanted -> Directive.of(Directive.nameOf(wanted.getKey()), version).stream())
+                .anyMatch(directive -> !directive.live());
     }
 }

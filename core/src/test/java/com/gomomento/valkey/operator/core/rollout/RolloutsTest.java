@@ -107,6 +107,7 @@ class RolloutsTest extends RolloutFixture {
     @CsvSource({
         "maxclients, 2000, false",
         "hz, 20, false",
+        "io-threads, 4, true",
         "tcp-backlog, 600, true",
         "json.max-size, 1, true",
         "maxclients, , true"

@@ -6,11 +6,13 @@ import static com.gomomento.valkey.operator.kubernetes.FakeApiServer.list;
 import static com.gomomento.valkey.operator.kubernetes.FakeApiServer.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
@@ -37,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +107,26 @@ class CrowdedNamespaceTest {
         }
         await(() -> observe("loud", "late") instanceof Present);
         assertThat(present("loud", "late").view().pods()).hasSize(3);
+    }
+
+    @Test
+    void backupsWithoutRoomAreToldHaltNoClusterAndAreReadOnceThereIsRoom() throws Exception {
+        cluster("loud", "orders", "");
+        put(ResourceKind.BACKUP, "loud", "nightly", 1, "}, \"spec\": {\"clusterRef\": \"orders\"}");
+        Budgets.Charge earlier = new Budgets.Charge(new Budgets.Account("loud", Budgets.Purpose.OTHERS, ""), 4 << 20);
+        mirror.memory.force(earlier);
+        start();
+        Supplier<ActionResult> create = () -> port.backups()
+                .orElseThrow()
+                .run(present("loud", "orders").declaration(), new BackupAction.Create("nightly"));
+
+        assertThat(create.get())
+                .isInstanceOfSatisfying(
+                        ActionResult.Rejected.class,
+                        refused -> assertThat(refused.reason()).contains("spec.backup.retention"));
+        mirror.memory.release(earlier);
+        await(() -> !mirror.backups.in("loud").isEmpty());
+        assertThat(create.get()).isInstanceOf(ActionResult.AlreadyDone.class);
     }
 
     @Test
@@ -363,6 +386,8 @@ class CrowdedNamespaceTest {
         } else if (exchange.getRequestMethod().equals("PATCH")) {
             patches.add(path + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             json(exchange, 200, "{}");
+        } else if (exchange.getRequestMethod().equals("POST")) {
+            json(exchange, 409, FakeApiServer.status(409, "AlreadyExists", "it exists"));
         } else if (objects.containsKey(path)) {
             json(exchange, 200, objects.getOrDefault(path, ""));
         } else if (path.matches("/api/v1/namespaces/[^/]+")) {

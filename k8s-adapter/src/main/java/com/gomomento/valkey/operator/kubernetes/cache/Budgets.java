@@ -19,8 +19,10 @@ public final class Budgets {
         CLUSTER(12, "the objects of this cluster"),
         /** The Secrets that the clusters of a namespace name: 8 MiB. */
         SECRETS(24, "the Secrets that clusters name in this namespace"),
-        /** Objects with the operator's label that no known cluster needs, and other people's disruption budgets: 4 MiB. */
-        OTHERS(48, "objects of this namespace that have the operator's label and belong to no cluster");
+        /** ValkeyBackups, objects with the operator's label that no known cluster needs, and other people's disruption budgets: 4 MiB. */
+        OTHERS(
+                48,
+                "the ValkeyBackups and the objects of this namespace that have the operator's label and belong to no cluster");
 
         private final int divisor;
         private final String words;

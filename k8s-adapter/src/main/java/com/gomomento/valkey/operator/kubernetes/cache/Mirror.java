@@ -36,7 +36,7 @@ public final class Mirror {
 
     /** The kinds in which a gap stops every cluster. */
     private static final List<ResourceKind> NEEDED = Stream.of(ResourceKind.values())
-            .filter(kind -> kind != ResourceKind.CLUSTER && kind != ResourceKind.CLAIM)
+            .filter(kind -> kind != ResourceKind.CLUSTER && kind != ResourceKind.CLAIM && kind != ResourceKind.BACKUP)
             .toList();
 
     /** The {@code target} of this module's log lines. */

@@ -106,7 +106,7 @@ public final class MirrorAdmission {
             charges.put(object.name(), charge);
         } else if (known.isPresent() && kind != ResourceKind.CLUSTER) {
             gaps.ofCluster(namespace, known.get(), refusal.get());
-        } else if (wantedBy.isPresent()) {
+        } else if (wantedBy.isPresent() || kind == ResourceKind.BACKUP) {
             gaps.ofUnknownCluster(namespace, now, refusal.get());
         }
         if (refusal.isPresent() && (kind == ResourceKind.CLAIM || known.isEmpty())) {

@@ -126,6 +126,12 @@ public final class BackupWriter implements BackupPort {
         ClusterKey cluster = owner.key();
         Answer answer =
                 writer.post(ResourceKind.BACKUP, owner, cluster.namespace(), BackupEncoder.scheduled(cluster, name));
+        if ((answer.successful() || answer.alreadyExists())
+                && mirror.backups.gaps().namespaces().contains(cluster.namespace())
+                && mirror.backups.get(new ObjectName(cluster.namespace(), name)).isEmpty()) {
+            return new ActionResult.Rejected(
+                    "the operator has no room for more ValkeyBackups in this namespace; set spec.backup.retention, or delete old ones");
+        }
         return answer.alreadyExists() ? new ActionResult.AlreadyDone() : answer.asResult();
     }
 

@@ -22,7 +22,7 @@ case $* in
     *"get deployments"*) cat deployments ;;
     *"get persistentvolumeclaims"*) cat claims ;;
     *"get pod/"*) sed "s/TOKEN/$(grep -o 'list-backups=[0-9]*' calls | tail -1 | cut -d= -f2)/" pod ;;
-    *"logs pod/"*) cat log ;;
+    *"logs pod/"* | *logs*"-l app=valkey-operator --tail=-1"*) cat log ;;
     *create*) cat >created ;;
 esac
 """
@@ -215,6 +215,12 @@ class Plugin(unittest.TestCase):
         self.assertEqual([], self.run_plugin("explain", "orders", "-f", str(self.folder / "objects"))[1:])
         (self.folder / "deployments").write_text(json.dumps({"items": [{"status": {"replicas": 1}}]}))
         self.assertEqual("No operator runs, so the status is old and nothing is repaired.", self.run_plugin("status", "orders")[1])
+
+    def test_logs_has_the_lines_of_all_operators_in_their_order(self) -> None:
+        lines = [json.dumps({"timestamp": time, "level": "INFO", "span": {"object.ref": f"ValkeyCluster/{name}.shop"}, "fields": {"message": text}})
+                 for time, name, text in (("03:02", "orders", "second"), ("03:03", "jobs", "other"), ("03:01", "orders", "first"))]
+        (self.folder / "log").write_text("\n".join(["error: no route to host", *lines]) + "\n")
+        self.assertEqual(["03:01 INFO first", "03:02 INFO second", "error: no route to host"], self.run_plugin("logs", "orders"))
 
     def test_cli_asks_for_the_password_of_a_user(self) -> None:
         self.given({}, {"nodes": [{"name": "orders-f0000", "ready": True}]})

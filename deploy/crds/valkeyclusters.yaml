@@ -820,7 +820,7 @@ spec:
                         disabled:
                           type: boolean
                           description: >-
-                            If true, shards are never removed. Default: false.
+                            If true, a low load removes no shard. A lower maxShards still does. Default: false.
                           default: false
                         stabilizationSeconds:
                           type: integer

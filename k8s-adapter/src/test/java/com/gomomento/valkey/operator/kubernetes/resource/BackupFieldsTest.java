@@ -24,6 +24,7 @@ class BackupFieldsTest {
     @CsvSource({
         "'0 3 * * *', UTC, 2026-03-29T03:00:00Z",
         "'  0  3 * *  ? ', europe/berlin, 2026-03-29T01:00:00Z",
+        "'30 2 * * *', Europe/Berlin, 2026-03-30T00:30:00Z",
         "@Daily, Asia/Kolkata, 2026-03-28T18:30:00Z",
         "'*/15 * * * *', UTC, 2026-03-28T12:15:00Z",
         "'0 0 * * mon-fri', UTC, 2026-03-30T00:00:00Z",

@@ -222,6 +222,12 @@ class Plugin(unittest.TestCase):
         (self.folder / "log").write_text("\n".join(["error: no route to host", *lines]) + "\n")
         self.assertEqual(["03:01 INFO first", "03:02 INFO second", "error: no route to host"], self.run_plugin("logs", "orders"))
 
+    def test_logs_fails_only_if_no_operator_can_be_read(self) -> None:
+        (self.folder / "log").write_text("error: no route to host\nerror: forbidden\n")
+        self.assertIn("error: forbidden", self.run_plugin("logs", "orders", fails="no log of an operator could be read"))
+        (self.folder / "log").write_text('error: forbidden\n{"level": "INFO"}\n')
+        self.assertEqual(["error: forbidden"], self.run_plugin("logs", "orders"))
+
     def test_cli_asks_for_the_password_of_a_user(self) -> None:
         self.given({}, {"nodes": [{"name": "orders-f0000", "ready": True}]})
         for words, asks in (("--user", "shop", "ping"), True), (("--user", "shop", "--pass", "secret"), False), (("ping",), False):

@@ -33,6 +33,9 @@ public final class MoveCheck {
     /** Measured in the same way: 9 ns for a byte of a string. */
     private static final double NANOS_A_BYTE = 10;
 
+    private static final String WITH_FEW_SHARDS =
+            " (with one or two shards, also set spec.failover.onNodeLoss to WaitForKubernetes)";
+
     private final End source;
     private final End target;
     private final MoveLimits limits;
@@ -161,8 +164,7 @@ public final class MoveCheck {
                 + MoveHarm.seconds(safePause()) + " are safe from a failover; delete or split the key"
                 + (limits.cpuMillis() < 1000 ? ", or raise resources.cpu" : "")
                 + (pause.compareTo(LONGEST_PAUSE) <= 0
-                        ? ", or accept the pause with cluster-node-timeout " + timeout
-                                + " (with one or two shards, also set spec.failover.onNodeLoss to WaitForKubernetes)"
+                        ? ", or accept the pause with cluster-node-timeout " + timeout + WITH_FEW_SHARDS
                         : ""));
     }
 
@@ -191,7 +193,7 @@ public final class MoveCheck {
                         : before.isSameKey(key) && key.bytes() + 1024 >= before.bytes() / 4 * 3)
                 .map(before -> "an earlier try with a key of " + KeySize.amount(before.bytes())
                         + " blocked the servers and is not repeated; delete or split the key, or raise resources.cpu,"
-                        + " resources.memory or cluster-node-timeout, or remove the annotation "
+                        + " resources.memory or cluster-node-timeout" + WITH_FEW_SHARDS + ", or remove the annotation "
                         + MoveHarm.ANNOTATION + " from the pods");
     }
 }

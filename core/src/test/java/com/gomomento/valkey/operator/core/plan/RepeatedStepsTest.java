@@ -139,6 +139,20 @@ class RepeatedStepsTest {
     }
 
     @Test
+    void aLongFullSyncCallsForAPersonOnlyOnceItIsOverdue() {
+        scene.resources = new Resources("1", "256Gi", 256L << 30);
+        primary.usedBytes = 160L << 30;
+        syncsFail();
+        replica.loads = true;
+        after(0);
+        assertThat(after(900).status().condition("NeedsAttention")).isEmpty();
+
+        after(7200);
+        assertThat(after(900).status().condition("NeedsAttention").orElseThrow().message())
+                .contains("no progress since");
+    }
+
+    @Test
     void aWaitThatLooksLikeProgressCallsForAPersonAfterAQuarterOfAnHour() {
         replica.ready = false;
         after(0);

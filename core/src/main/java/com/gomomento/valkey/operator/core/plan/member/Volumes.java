@@ -92,7 +92,6 @@ public final class Volumes {
 
     /** Returns the pods that read volumes, by the name of the volume. */
     public SortedMap<String, VolumeReader> readers() {
-
         return readers;
     }
 

@@ -49,6 +49,16 @@ public final class SlowSyncs {
                 .filter(since -> !since.plus(patience(primary, situation)).isAfter(situation.now()));
     }
 
+    /** True if a replica loads a full sync whose start is known, and that is not overdue for its size. */
+    public static boolean anyLoadsInTime(Situation situation) {
+        return situation.shards().values().stream()
+                .flatMap(shard -> shard.owner().stream())
+                .anyMatch(primary -> replicas(primary, situation)
+                        .anyMatch(replica -> replica.loads()
+                                && noted(replica, primary, situation).isPresent()
+                                && overdueSince(replica, primary, situation).isEmpty()));
+    }
+
     /** Returns by what factor a primary's full syncs are overdue. Empty while one of its replicas has a full sync that is not overdue yet. */
     public static Optional<Integer> overruns(Member primary, Situation situation) {
         List<Member> replicas = replicas(primary, situation).toList();

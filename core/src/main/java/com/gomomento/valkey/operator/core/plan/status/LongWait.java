@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.SlowSyncs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,10 +26,11 @@ public final class LongWait {
 
     private LongWait() {}
 
-    /** Advises users if the reasons of this plan have not changed for too long. */
+    /** Advises users if the reasons of this plan have not changed for too long. A full sync is progress that they don't show. */
     public static void tell(Situation situation, Draft draft) {
         waits(situation, draft).values().stream()
                 .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
+                .filter(_ -> !SlowSyncs.anyLoadsInTime(situation))
                 .forEach(since -> draft.advise("the operator has made no progress since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }

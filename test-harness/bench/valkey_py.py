@@ -64,5 +64,11 @@ class Writer(threading.Thread):
         self.stopped = True
         self.join()
 
-    def lost(self, client: Any) -> int:
-        return len(self.acknowledged.keys() - set(map(int, client.smembers(self.key))))
+    def lost(self, client: Any, tries: int = 5) -> int:
+        """Counts the acknowledged numbers that are missing. Right after a failover, a new connection can exceed the short time-outs."""
+        try:
+            return len(self.acknowledged.keys() - set(map(int, client.smembers(self.key))))
+        except valkey.TimeoutError:
+            if tries == 1:
+                raise
+            return self.lost(client, tries - 1)

@@ -227,6 +227,8 @@ class Plugin(unittest.TestCase):
         self.assertIn("error: forbidden", self.run_plugin("logs", "orders", fails="no log of an operator could be read"))
         (self.folder / "log").write_text('error: forbidden\n{"level": "INFO"}\n')
         self.assertEqual(["error: forbidden"], self.run_plugin("logs", "orders"))
+        (self.folder / "log").write_text("")
+        self.assertEqual([], self.run_plugin("logs", "orders"))
 
     def test_cli_asks_for_the_password_of_a_user(self) -> None:
         self.given({}, {"nodes": [{"name": "orders-f0000", "ready": True}]})

@@ -138,13 +138,29 @@ class RepeatedStepsTest {
         assertThat(after(600).status().message()).contains("full sync");
     }
 
-    @Test
-    void aLongFullSyncCallsForAPersonOnlyOnceItIsOverdue() {
+    private void longSyncBegins() {
         scene.resources = new Resources("1", "256Gi", 256L << 30);
         primary.usedBytes = 160L << 30;
         syncsFail();
         replica.loads = true;
         after(0);
+    }
+
+    @Test
+    void aLongFullSyncHidesNoOtherTrouble() {
+        scene.replicas = 2;
+        scene.add(0, 2).joinedUnder(primary).answers = false;
+        longSyncBegins();
+        // The reason changes once, when the other pods have had time to miss the silent one.
+        after(60);
+
+        assertThat(after(900).status().condition("NeedsAttention").orElseThrow().message())
+                .contains("no progress since");
+    }
+
+    @Test
+    void aLongFullSyncCallsForAPersonOnlyOnceItIsOverdue() {
+        longSyncBegins();
         assertThat(after(900).status().condition("NeedsAttention")).isEmpty();
 
         after(7200);

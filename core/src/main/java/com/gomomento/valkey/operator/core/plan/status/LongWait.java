@@ -26,18 +26,17 @@ public final class LongWait {
 
     private LongWait() {}
 
-    /** Advises users if the reasons of this plan have not changed for too long. A full sync is progress that they don't show. */
+    /** Advises users if the reasons of this plan have not changed for too long. */
     public static void tell(Situation situation, Draft draft) {
         waits(situation, draft).values().stream()
                 .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
-                .filter(_ -> !SlowSyncs.anyLoadsInTime(situation))
                 .forEach(since -> draft.advise("the operator has made no progress since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }
 
     /** Returns since when the reasons are unchanged. Empty if the cluster is paused, Invalid or ready for a cut-over: its user knows of that wait. */
     public static Map<List<String>, Instant> waits(Situation situation, Draft draft) {
-        List<Reason> reasons = draft.reasons();
+        List<Reason> reasons = counted(situation, draft.reasons());
         boolean follows = draft.fill()
                 .next()
                 .filter(fill -> fill.state() == Fill.State.FOLLOWING)
@@ -51,5 +50,14 @@ public final class LongWait {
             return Map.of(texts, situation.recall(WAITS, texts).orElse(situation.now()));
         }
         return Map.of();
+    }
+
+    /** A full sync is progress that the reasons don't show, and other steps wait for it. Trouble and a pause still count. */
+    private static List<Reason> counted(Situation situation, List<Reason> reasons) {
+        return reasons.isEmpty() || !SlowSyncs.anyLoadsInTime(situation)
+                ? reasons
+                : reasons.stream()
+                        .filter(reason -> reason.kind().isTrouble() || reason.kind() == Reason.Kind.PAUSED)
+                        .toList();
     }
 }

@@ -70,6 +70,17 @@ class LostMachineTest {
         assertThat(actions(plan, ValkeyAction.Forget.class)).isEmpty();
     }
 
+    /** A list of all shards would fill the message, and push out the cause. */
+    @Test
+    void onlyTheFirstOfManyUnservedShardsAreNamed() {
+        Scene scene = Scene.active(9, 0);
+        for (int shard = 0; shard < 4; shard++) {
+            scene.node(shard, 0).frozen().ready = false;
+        }
+
+        assertThat(scene.plan().status().message()).contains("slots of shard 0, 1, 2, ...;");
+    }
+
     /** Kubernetes takes minutes to give a machine up; until then its primaries may be alive, and serve whoever reaches them. */
     @Test
     void whereItHadMostPrimariesItIsSaidThatNobodyCanBeElected() {

@@ -84,11 +84,12 @@ final class ClusterDiagnosis {
                 && member.pod().filter(PodView::ready).isEmpty();
     }
 
-    private static String joined(List<NodeName> nodes) {
-        return nodes.stream()
+    /** Names only the first few, so that the rest of the message stays in sight. */
+    static String joined(List<?> names) {
+        return names.stream()
                 .limit(NAMED)
-                .map(NodeName::value)
-                .collect(Collectors.joining(", ", "", nodes.size() > NAMED ? ", ..." : ""));
+                .map(String::valueOf)
+                .collect(Collectors.joining(", ", "", names.size() > NAMED ? ", ..." : ""));
     }
 
     /** Reports crashes even if the dead pod is gone already, because its last log lines explain why there is no progress. */
@@ -170,18 +171,18 @@ final class ClusterDiagnosis {
                             + " Ready: either a Kubernetes node has just failed, or only the operator is cut off and clients are still served");
             draft.wakeWithin(DiagnosisRule.poll(GOSSIP_POLL, situation));
         } else if (served < SlotSet.COUNT) {
-            String ownerless = situation.shards().values().stream()
+            List<Integer> ownerless = situation.shards().values().stream()
                     .filter(shard -> shard.wanted()
                             && shard.owner().isEmpty()
                             && shard.members().stream().noneMatch(situation.missing()::reachedByPeers))
-                    .map(shard -> Integer.toString(shard.id().index()))
-                    .collect(Collectors.joining(", "));
+                    .map(shard -> shard.id().index())
+                    .toList();
             draft.because(
                     Reason.Kind.UNSERVED,
                     situation.spec().isStandalone()
                             ? "no primary serves clients"
                             : "no primary serves " + (SlotSet.COUNT - served) + " slots"
-                                    + (ownerless.isEmpty() ? "" : " of shard " + ownerless));
+                                    + (ownerless.isEmpty() ? "" : " of shard " + joined(ownerless)));
             draft.wakeWithin(DiagnosisRule.poll(GOSSIP_POLL, situation));
         }
     }

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes the status of a step that has no spec in force, and so runs no rule. It takes what it must from the written spec. */
@@ -40,13 +39,13 @@ public final class StatusWithoutSpec {
                                         .isPresent(),
                         node.slots()))
                 .toList();
-        String lost = nodes.stream()
+        List<NodeName> lost = nodes.stream()
                 .map(ClusterStatus.Node::name)
                 .filter(name -> !pods.containsKey(name) || pods.get(name).finished())
-                .map(NodeName::value)
-                .collect(Collectors.joining(", "));
-        String problem =
-                lost.isEmpty() ? unusable : unusable + "; until then these lost pods are not replaced: " + lost;
+                .toList();
+        String problem = lost.isEmpty()
+                ? unusable
+                : unusable + "; until then these lost pods are not replaced: " + ClusterDiagnosis.joined(lost);
         boolean down =
                 declaration.formedAt().isPresent() && pods.values().stream().noneMatch(PodView::ready);
         return invalid(declaration, published, nodes, down ? "no primary serves clients; " + problem : problem);

@@ -1469,11 +1469,11 @@ spec:
                   items:
                     type: object
                     properties:
-                      generation: {type: integer, format: int64, description: The generation that it had.}
+                      generation: {type: integer, format: int64, description: The generation of the stored spec.}
                       observedGeneration:
                         type: integer
                         format: int64
-                        description: That of the status. If the two differ, an earlier release has written the status, and this is ignored.
+                        description: The observedGeneration of the status with which this spec was stored. If it differs from the present one, an earlier build has written the status, and the operator ignores this spec.
                       spec:
                         type: object
                         description: A copy of the spec, without acl and paused.

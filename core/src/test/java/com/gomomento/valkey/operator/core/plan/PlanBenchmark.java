@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /** Time and allocation of one plan of a cluster at rest. Run by {@code ./dev bench plan}. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 8, time = 2)
+@Warmup(iterations = 25, time = 2)
 @Measurement(iterations = 5, time = 2)
 @Fork(1)
 @State(Scope.Benchmark)

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Connects the core to valkey-servers, with one connection for each over a {@link Transport}. Thread-safe. Every call ends within the limits in {@link Settings},
@@ -202,6 +203,11 @@ public final class GlideValkeyPort implements ValkeyPort, AutoCloseable {
     @Override
     public Optional<TlsPort> tls() {
         return Optional.of(certificates);
+    }
+
+    @Override
+    public ActionResult withoutMoves(Target server, Supplier<ActionResult> deletion) {
+        return executor.withoutMoves(server, deletion);
     }
 
     @Override

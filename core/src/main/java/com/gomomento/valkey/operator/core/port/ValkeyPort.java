@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Everything that the core needs from the valkey-servers. Every call ends by a deadline. The implementation manages its
@@ -60,6 +61,16 @@ public interface ValkeyPort {
      * @return one result per action, in the order of {@code actions}
      */
     List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions);
+
+    /**
+     * Runs the deletion of a server's pod while no operator can begin to move slots to that server. If the deletion was or may have been
+     * applied, that lasts for {@link com.gomomento.valkey.operator.core.plan.MoveLimits#LOCK_EXPIRES}. The default locks nothing.
+     *
+     * @return the result of the deletion, or {@link ActionResult.Rejected} if the server could not be locked
+     */
+    default ActionResult withoutMoves(Target server, Supplier<ActionResult> deletion) {
+        return deletion.get();
+    }
 
     /**
      * Returns the means for fast failovers. Without them, a dead primary's shard takes no writes until Valkey elects a replica.

@@ -15,6 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two operators that have read different numbers of shards move the same slots key by key. */
 class TwoMoversIT extends RealServers {
@@ -99,6 +101,30 @@ class TwoMoversIT extends RealServers {
                 .filteredOn(member -> cluster.report(member).self().slots().containsAll(SLOT))
                 .extracting(owner -> owner.call("DBSIZE"))
                 .containsExactly(Integer.toString(ORDERS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V8_1, KEY_BY_KEY", "V9_1, ATOMIC"})
+    void noSlotMovesToAServerWhosePodMayHaveBeenDeleted(Release release, MoveSlots.Method method) {
+        List<ValkeyServer> pair = servers.start(release, 2);
+        TestCluster shrinking = new TestCluster(port, pair);
+        shrinking.form(2);
+        ValkeyServer stays = pair.getFirst();
+        ValkeyServer leaves = pair.getLast();
+
+        rejected(
+                otherOperator.withoutMoves(leaves.target(), () -> new ActionResult.Rejected("a webhook says no")),
+                "webhook");
+        assertThat(shrinking.run(shrinking.moving(stays, leaves, SLOT, method))).isEqualTo(new ActionResult.Applied());
+        Eventually.holds(
+                "the end of the move",
+                LIMIT,
+                () -> !shrinking.report(stays).self().slots().containsAll(SLOT));
+        shrinking.awaitFormed(2);
+
+        otherOperator.withoutMoves(leaves.target(), () -> new ActionResult.Unknown("the API server is slow"));
+        rejected(shrinking.run(shrinking.moving(stays, leaves, SlotSet.of(1), method)), "is not over yet");
+        rejected(port.withoutMoves(leaves.target(), ActionResult.Applied::new), "is not over yet");
     }
 
     /** The other operator begins to move the slot to the target, and gives up on a command that the proxy holds back. */

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Lets one call at a time move slots key by key from or to a server. {@code SETSLOT} checks nearly nothing. Two operators could otherwise
- * send the keys of one slot to two targets, or tell a server of a move that the other has undone since.
+ * send the keys of one slot to two targets, or tell a server of a move that the other has undone since. The start of an atomic
+ * migration takes the lock, too, and so does the deletion of an empty shard.
  *
  * <p>A call holds a server while it is the only subscriber of a channel there. That needs no key, is not replicated, and ends with the operator's
  * process. A subscription that lasts longer than {@link MoveLimits#LOCK_EXPIRES} is killed by the operator that waits for it.
@@ -64,7 +65,8 @@ final class MoveLock implements AutoCloseable {
         }
     }
 
-    private void take(Seen end) throws NoAnswer, Stopped {
+    /** Locks one server. */
+    void take(Seen end) throws NoAnswer, Stopped {
         AdminConnection subscriber = connections.own(end.target());
         subscribers.add(subscriber);
         while (true) {

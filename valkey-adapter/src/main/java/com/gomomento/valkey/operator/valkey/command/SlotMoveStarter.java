@@ -47,22 +47,13 @@ final class SlotMoveStarter {
      * @param atomic starts an atomic migration on the source
      */
     ActionResult run(
-            Seen source, SortedMap<NodeName, Target> targets, MoveSlots action, Supplier<ActionResult> atomic) {
+            Seen source, SortedMap<NodeName, Target> targets, MoveSlots action, Function<Seen, ActionResult> atomic) {
         Target target = targets.get(action.target().name());
         if (target == null || !target.ip().equals(action.target().ip())) {
             return new Rejected(action.target().name() + " is no longer at "
                     + action.target().ip());
         }
-        return checked(source, target, action, seen -> {
-            if (action.method() != MoveSlots.Method.ATOMIC) {
-                return keyByKey(source, seen, action);
-            }
-            return prepared(
-                    source,
-                    seen,
-                    action,
-                    (_, obstacle) -> obstacle.isPresent() ? new Rejected(obstacle.get()) : atomic.get());
-        });
+        return checked(source, target, action, seen -> locked(source, seen, action, atomic));
     }
 
     /** Reads the target's state, and runs {@code move} if the guards of source and target allow it. */
@@ -79,14 +70,18 @@ final class SlotMoveStarter {
     }
 
     /** Locks source and target, and reads their state again, because another operator may have moved slots before the lock. */
-    private ActionResult keyByKey(Seen sourceBefore, Seen targetBefore, MoveSlots action) {
+    private ActionResult locked(
+            Seen sourceBefore, Seen targetBefore, MoveSlots action, Function<Seen, ActionResult> atomic) {
         try (MoveLock lock = locks.get()) {
             lock.take(sourceBefore, targetBefore);
             return executor.guarded(
                     sourceBefore.target(),
                     action,
                     source -> checked(
-                            source, targetBefore.target(), action, target -> keyByKey(source, target, action, lock)));
+                            source,
+                            targetBefore.target(),
+                            action,
+                            target -> move(source, target, action, lock, atomic)));
         } catch (NoAnswer e) {
             return new Rejected("the check before the move failed: " + e.sentence());
         } catch (SlotMove.Stopped e) {
@@ -94,8 +89,16 @@ final class SlotMoveStarter {
         }
     }
 
-    private ActionResult keyByKey(Seen source, Seen target, MoveSlots action, MoveLock lock) {
+    private ActionResult move(
+            Seen source, Seen target, MoveSlots action, MoveLock lock, Function<Seen, ActionResult> atomic) {
         return prepared(source, target, action, (check, obstacle) -> {
+            if (action.method() == MoveSlots.Method.ATOMIC) {
+                ActionResult result = obstacle.isPresent() ? new Rejected(obstacle.get()) : atomic.apply(source);
+                if (result instanceof Unknown) {
+                    lock.keep();
+                }
+                return result;
+            }
             // An open slot has keys on both sides, so it is finished as far as that is possible.
             SlotSet slots = obstacle.isPresent() ? SlotMove.open(action.slots(), source, target) : action.slots();
             return run(new SlotMove(executor, lanes, lock, check, source, target), slots, obstacle);

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs one action on one connection: reads the node's state, checks the guard, then sends the command.
@@ -65,11 +66,7 @@ public final class ValkeyCommands {
         this.limits = limits;
         this.introduction = new ClusterMeet(this, fanOut, limits);
         this.functions = new FunctionCopy(this);
-        this.slots = new SlotMoveStarter(
-                this,
-                new Lanes(this, connections, fanOut, limits),
-                functions,
-                () -> new MoveLock(this, connections, limits.command()));
+        this.slots = new SlotMoveStarter(this, new Lanes(this, connections, fanOut, limits), functions, this::newLock);
     }
 
     /** The state of a node before it is changed. */
@@ -91,6 +88,34 @@ public final class ValkeyCommands {
             functions.before(claim, target, targets);
         }
         return guarded(target, action, seen -> perform(targets, seen, action));
+    }
+
+    /** Runs the deletion of a pod while its server is locked against moves of slots. */
+    public ActionResult withoutMoves(Target server, Supplier<ActionResult> deletion) {
+        return switch (look(server)) {
+            case Unseen unseen -> new Rejected(server.name() + ": " + unseen.reason());
+            case Seen seen -> withoutMoves(seen, deletion);
+        };
+    }
+
+    private ActionResult withoutMoves(Seen server, Supplier<ActionResult> deletion) {
+        try (MoveLock lock = newLock()) {
+            lock.take(server);
+            ActionResult result = deletion.get();
+            if (result instanceof Applied || result instanceof Unknown) {
+                // The server runs on until its kubelet hears of the deletion.
+                lock.keep();
+            }
+            return result;
+        } catch (NoAnswer e) {
+            return new Rejected("the check before the deletion failed: " + e.sentence());
+        } catch (SlotMove.Stopped e) {
+            return new Rejected("the check before the deletion failed: " + e.sentence());
+        }
+    }
+
+    private MoveLock newLock() {
+        return new MoveLock(this, connections, limits.command());
     }
 
     /** Makes a replica start an election at once. */
@@ -120,7 +145,7 @@ public final class ValkeyCommands {
                 tell(seen, List.of("CLUSTER", "REPLICATE", replicate.primary().value()));
             case ValkeyAction.Forget forget -> forget(seen, forget);
             case ValkeyAction.Failover failover -> tell(seen, failover(failover.mode()));
-            case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move, () -> tell(seen, migrate(move)));
+            case ValkeyAction.MoveSlots move -> slots.run(seen, targets, move, source -> tell(source, migrate(move)));
             case ValkeyAction.CloseSlots close -> close(seen, close);
             case ValkeyAction.SetDirectives set -> setDirectives(seen, set);
             case ValkeyAction.BumpEpoch ignored -> tell(seen, List.of("CLUSTER", "BUMPEPOCH"));

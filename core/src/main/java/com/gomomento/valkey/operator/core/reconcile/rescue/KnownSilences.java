@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Passes all calls on, but asks no server that is known to be silent. A step would wait for it for up to 1.6 s, and clients with it. */
 record KnownSilences(ValkeyPort port, Predicate<Target> silent) implements ValkeyPort {
@@ -71,6 +72,11 @@ record KnownSilences(ValkeyPort port, Predicate<Target> silent) implements Valke
     @Override
     public List<ActionResult> execute(SortedMap<NodeName, Target> targets, List<ValkeyAction> actions) {
         return port.execute(targets, actions);
+    }
+
+    @Override
+    public ActionResult withoutMoves(Target server, Supplier<ActionResult> deletion) {
+        return port.withoutMoves(server, deletion);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} may drop those that may have become harmful. */
 public final class Execution {
@@ -36,6 +37,7 @@ public final class Execution {
     private final Observation observation;
     private final ChangeGate gate;
     private final FinalCheck finalCheck;
+    private final EmptyShards emptyShards;
     private final SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
 
     public Execution(
@@ -50,6 +52,7 @@ public final class Execution {
         this.cluster = cluster;
         this.observation = observation;
         this.finalCheck = new FinalCheck(observation, context.targets(), context.valkey());
+        this.emptyShards = new EmptyShards(observation, context.targets(), context.valkey());
     }
 
     /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
@@ -118,12 +121,15 @@ public final class Execution {
     /** Deletes one pod after the other, because the final check of the servers goes stale while the API server delays a deletion. */
     private void delete(List<KubernetesAction.DeletePod> deletions) {
         for (KubernetesAction.DeletePod deletion : deletions) {
-            List<ActionResult> outcome = finalCheck
-                    .refusal(deletion)
-                    .map(List::of)
-                    .orElseGet(() -> kubernetes.execute(cluster, List.of(deletion)));
-            collect(List.of(deletion), outcome);
-            if (outcome.getFirst() instanceof ActionResult.Unknown) {
+            ActionResult outcome = emptyShards.guard(
+                    deletion.name(),
+                    () -> finalCheck
+                            .refusal(deletion)
+                            .orElseGet(() -> kubernetes
+                                    .execute(cluster, List.of(deletion))
+                                    .getFirst()));
+            collect(List.of(deletion), List.of(outcome));
+            if (outcome instanceof ActionResult.Unknown) {
                 // Waiting for each of the others, too, would keep servers waiting for their commands.
                 return;
             }
@@ -147,6 +153,7 @@ public final class Execution {
     private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
         List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, this::areStillPending));
+        late.addAll(movesToDoubtfulPods(all));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
@@ -158,18 +165,43 @@ public final class Execution {
         }
     }
 
-    /** A patch that sets nothing has no effect. If a pod has another version by now, it is refused, and the adapter reads the pod again. */
+    /** Returns the moves that would give a server its first slots, unless the API server confirms that those pods stay. */
+    private List<ValkeyAction> movesToDoubtfulPods(List<ValkeyAction> commands) {
+        List<ValkeyAction> moves = new ArrayList<>();
+        List<PodView> pods = new ArrayList<>();
+        for (ValkeyAction command : commands) {
+            if (command instanceof ValkeyAction.MoveSlots move
+                    && emptyShards.isEmpty(move.target().name())) {
+                moves.add(move);
+                Optional.ofNullable(observation
+                                .kubernetes()
+                                .pods()
+                                .get(move.target().name()))
+                        .ifPresent(pods::add);
+            }
+        }
+        return areStill(pods, now -> now.filter(pod -> !pod.terminating()).isPresent()) ? List.of() : moves;
+    }
+
     private boolean areStillPending(List<PodView> pods) {
+        return areStill(
+                pods,
+                now -> now.filter(pod -> pod.phase() != PodView.Phase.PENDING).isEmpty());
+    }
+
+    /** A patch that sets nothing has no effect. If a pod has another version by now, it is refused, and the adapter reads the pod again. */
+    private boolean areStill(List<PodView> pods, Predicate<Optional<PodView>> expected) {
         for (PodView pod : pods) {
             var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
             if (kubernetes.markIfUnchanged(cluster, nothing, pod.version()) instanceof ActionResult.Unknown) {
                 return false;
             }
         }
-        return kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
-                && pods.stream()
-                        .allMatch(pod ->
-                                now.view().pods().getOrDefault(pod.name(), pod).phase() == PodView.Phase.PENDING);
+        return pods.isEmpty()
+                || (kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
+                        && pods.stream()
+                                .allMatch(pod -> expected.test(
+                                        Optional.ofNullable(now.view().pods().get(pod.name())))));
     }
 
     private void collect(List<? extends Action> actions, List<ActionResult> outcomes) {

@@ -2,11 +2,14 @@ package com.gomomento.valkey.operator.sim.valkey;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.MoveLimits;
+import com.gomomento.valkey.operator.sim.Life;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The subscriptions by which one call at a time moves slots key by key from or to a server. */
+/** The subscriptions by which one call at a time moves slots from or to a server, or deletes its pod. */
 public final class MoveLocks {
 
     private final ValkeyNetwork network;
@@ -16,15 +19,15 @@ public final class MoveLocks {
         this.network = network;
     }
 
-    /** Locks both ends of a move; empty if another call holds one of them and has not expired. */
-    public Optional<Lock> take(Server source, Server target) {
-        held.values().removeIf(lock -> lock.ageMillis() >= MoveLimits.LOCK_EXPIRES.toMillis());
-        if (held.containsKey(source.id()) || held.containsKey(target.id())) {
+    /** Locks all these servers; empty if another call holds one of them and has not expired. */
+    public Optional<Lock> take(Server... servers) {
+        held.values().removeIf(lock -> lock.holder.ended() || lock.ageMillis() >= MoveLimits.LOCK_EXPIRES.toMillis());
+        List<NodeId> ids = Stream.of(servers).map(Server::id).toList();
+        if (ids.stream().anyMatch(held::containsKey)) {
             return Optional.empty();
         }
         Lock lock = new Lock();
-        held.put(source.id(), lock);
-        held.put(target.id(), lock);
+        ids.forEach(id -> held.put(id, lock));
         return Optional.of(lock);
     }
 
@@ -32,7 +35,14 @@ public final class MoveLocks {
     public final class Lock {
         private final long takenMillis = network.now();
 
+        private Life holder = new Life();
+
         private Lock() {}
+
+        /** Lets the lock end with this process. */
+        public void endWith(Life process) {
+            holder = process;
+        }
 
         private long ageMillis() {
             return network.now() - takenMillis;
@@ -43,7 +53,7 @@ public final class MoveLocks {
             return ageMillis() < MoveLimits.LOCK_USABLE.toMillis();
         }
 
-        /** Frees both ends, unless another call has them by now. */
+        /** Frees the servers, unless another call has them by now. */
         public void release() {
             held.values().removeIf(this::equals);
         }

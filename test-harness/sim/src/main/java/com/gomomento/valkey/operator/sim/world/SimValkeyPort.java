@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
+import com.gomomento.valkey.operator.sim.valkey.MoveLocks;
 import com.gomomento.valkey.operator.sim.valkey.Partition;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * The servers as the loop of one operator sees them. Each question and each command takes time and may get lost.
@@ -179,6 +181,21 @@ final class SimValkeyPort implements ValkeyPort {
         }
         pass(sizes.containsValue(SlotSizes.AWAITED) ? QUESTION_PATIENCE.toMillis() : weather.latencyMillis(dice));
         return sizes;
+    }
+
+    @Override
+    public ActionResult withoutMoves(Target server, Supplier<ActionResult> deletion) {
+        pass(weather.latencyMillis(dice));
+        Optional<MoveLocks.Lock> lock = reach(server).flatMap(network.moveLocks()::take);
+        if (lock.isEmpty()) {
+            return new ActionResult.Rejected("its server could not be locked against moves of slots");
+        }
+        lock.get().endWith(life);
+        ActionResult result = deletion.get();
+        if (!(result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown)) {
+            lock.get().release();
+        }
+        return result;
     }
 
     @Override

@@ -70,16 +70,16 @@ final class SlotMover {
         if (Guards.checkBothEnds(action, from, to) instanceof Guards.No(String reason)) {
             return new ActionResult.Rejected(reason);
         }
-        if (action.method() == MoveSlots.Method.ATOMIC) {
-            return CommandRunner.result(
-                    source.migrateSlots(action.slots(), action.target().nodeId()));
-        }
+
         lock = network.moveLocks().take(source, target);
         if (lock.isEmpty()) {
             return new ActionResult.Rejected("another move of slots on " + action.node() + " is not over yet");
         }
         try {
-            return keyByKey(action, from.self().slots(), to.self().slots());
+            return action.method() == MoveSlots.Method.ATOMIC
+                    ? CommandRunner.result(
+                            source.migrateSlots(action.slots(), action.target().nodeId()))
+                    : keyByKey(action, from.self().slots(), to.self().slots());
         } finally {
             lock.filter(_ -> !unanswered).ifPresent(MoveLocks.Lock::release);
         }

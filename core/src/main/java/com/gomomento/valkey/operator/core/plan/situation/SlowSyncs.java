@@ -45,8 +45,12 @@ public final class SlowSyncs {
     /** Returns since when a replica of this primary has tried to get in sync, if that is too long. */
     public static Optional<Instant> overdueSince(Member replica, Member primary, Situation situation) {
         return noted(replica, primary, situation)
-                .map(Sync::triedSince)
-                .filter(since -> !since.plus(patience(primary, situation)).isAfter(situation.now()));
+                .filter(sync -> isOverdue(sync, primary, situation))
+                .map(Sync::triedSince);
+    }
+
+    private static boolean isOverdue(Sync sync, Member primary, Situation situation) {
+        return !sync.triedSince().plus(patience(primary, situation)).isAfter(situation.now());
     }
 
     /** True if a replica loads a full sync whose start is known, and that is not overdue for its size. */
@@ -54,9 +58,9 @@ public final class SlowSyncs {
         return situation.shards().values().stream()
                 .flatMap(shard -> shard.owner().stream())
                 .anyMatch(primary -> replicas(primary, situation)
-                        .anyMatch(replica -> replica.loads()
-                                && noted(replica, primary, situation).isPresent()
-                                && overdueSince(replica, primary, situation).isEmpty()));
+                        .filter(Member::loads)
+                        .flatMap(replica -> noted(replica, primary, situation).stream())
+                        .anyMatch(sync -> !isOverdue(sync, primary, situation)));
     }
 
     /** Returns by what factor a primary's full syncs are overdue. Empty while one of its replicas has a full sync that is not overdue yet. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Calls for a person if the operator has waited for the same things for long. Many waits have no next step that is safe, and their
@@ -28,8 +29,12 @@ public final class LongWait {
 
     /** Advises users if the reasons of this plan have not changed for too long. */
     public static void tell(Situation situation, Draft draft) {
+        Predicate<Instant> longAgo = since -> !since.plus(LIMIT).isAfter(situation.now());
+        if (situation.recall(WAITS).values().stream().noneMatch(longAgo)) {
+            return;
+        }
         waits(situation, draft).values().stream()
-                .filter(since -> !since.plus(LIMIT).isAfter(situation.now()))
+                .filter(longAgo)
                 .forEach(since -> draft.advise("the operator has made no progress since "
                         + since.truncatedTo(ChronoUnit.SECONDS) + "; status.message says what it is waiting for"));
     }

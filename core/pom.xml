@@ -14,6 +14,11 @@
   <name>Valkey Operator: core</name>
   <description>The pure domain: models, observation, planner and reconcile loop. Depends on java.base alone.</description>
 
+  <properties>
+    <!-- Unlike those of the adapters, these tests compute for long enough that the optimising JIT pays. -->
+    <test.jvm.args>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -130,12 +130,13 @@ public final class Autoscaler {
                 return first;
             }
         }
+        if (findings.after().isPresent()) {
+            return CpuEffect.release(findings, history.latest());
+        }
         long window = 1 + spec.scaleOut().stabilization().dividedBy(ROUND);
-        boolean due = history.size() == Math.min(LoadHistory.FEW, window)
-                && findings.after().isEmpty();
-        return due
+        return history.size() == Math.min(LoadHistory.FEW, window)
                 ? CpuEffect.judge(findings, history.lately(), target)
-                : CpuEffect.release(findings, history.latest());
+                : findings;
     }
 
     private static Decision stay(List<Demand> demands) {

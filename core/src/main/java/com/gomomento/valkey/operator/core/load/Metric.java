@@ -1,7 +1,10 @@
 package com.gomomento.valkey.operator.core.load;
 
 import com.gomomento.valkey.operator.core.model.ShardId;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +57,7 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
         if (history.size() < ROUNDS_OF_A_TREND || now.average() * TOLERANCE < target) {
             return now;
         }
-        Trend trend = history.trend(round -> of(name, target, round, percent).average());
+        Trend trend = history.trend(round -> now.average(values(round, percent)));
         double expected = trend.after(ROUNDS_AHEAD);
         boolean soon = trend.exceeds(target) && expected + 2 * trend.scatter() > now.limit();
         // A sample that is high by chance says that shards are needed, but the trend says better how many.
@@ -83,7 +86,7 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
 
     /** Names the hottest shard, if one is far busier than the others and above the target. */
     Optional<String> hotShard() {
-        double usual = median();
+        double usual = median(values(percents.values(), Double::doubleValue));
         return percents.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(shard -> isHot(shard.getValue(), usual))
@@ -94,21 +97,32 @@ record Metric(String name, int target, SortedMap<ShardId, Double> percents, Opti
                         + " spread its keys or raise resources");
     }
 
-    /** Returns the average, in which a hot shard counts as the median. */
     private double average() {
-        double usual = median();
-        return percents.values().stream()
-                .mapToDouble(percent -> isHot(percent, usual) ? usual : percent)
-                .average()
-                .orElseThrow();
+        return average(values(percents.values(), Double::doubleValue));
+    }
+
+    /** Returns the average, in which a hot shard counts as the median. */
+    private double average(double[] ofShards) {
+        double usual = median(ofShards);
+        DoubleSummaryStatistics all = new DoubleSummaryStatistics();
+        for (double percent : ofShards) {
+            all.accept(isHot(percent, usual) ? usual : percent);
+        }
+        return all.getAverage();
     }
 
     private boolean isHot(double percent, double usual) {
         return percent > limit() && percent > UNEVEN * usual;
     }
 
-    private double median() {
-        return percents.values().stream().sorted().toList().get((percents.size() - 1) / 2);
+    private static double median(double[] ofShards) {
+        double[] sorted = ofShards.clone();
+        Arrays.sort(sorted);
+        return sorted[(sorted.length - 1) / 2];
+    }
+
+    private static <T> double[] values(Collection<T> shards, ToDoubleFunction<T> percent) {
+        return shards.stream().mapToDouble(percent).toArray();
     }
 
     private double limit() {

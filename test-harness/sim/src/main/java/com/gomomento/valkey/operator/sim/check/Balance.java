@@ -25,12 +25,15 @@ final class Balance {
         boolean byMemory = used.getMin() >= MUCH_DATA
                 && used.getMax() <= used.getAverage() * 1.2
                 && used.getMin() >= used.getAverage() * 0.8;
+        if (byMemory || used.getSum() < MUCH_DATA) {
+            // One shard may have had all the data when the operator began to weigh it, so the sum counts.
+            return byMemory;
+        }
         // An operator weighs what servers report of each slot. That has only the keys of the simulator's clients, and
         // not the workload.
         long reported = of(primaries, server -> server.slotSizes().bytes(server.ownSlots()))
                 .getSum();
-        // One shard may have had all the data when the operator began to weigh it.
-        return byMemory || (used.getSum() >= MUCH_DATA && spread <= 1 + reported / SLOT_BYTES);
+        return spread <= 1 + reported / SLOT_BYTES;
     }
 
     private static LongSummaryStatistics of(Collection<Roster.Instance> primaries, ToLongFunction<Server> figure) {

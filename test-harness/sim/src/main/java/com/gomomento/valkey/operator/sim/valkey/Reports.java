@@ -6,6 +6,8 @@ import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -70,12 +72,14 @@ final class Reports {
     }
 
     SlotSizes slotSizes() {
-        SortedMap<Integer, Long> sizes = new TreeMap<>();
+        Map<Integer, Long> sizes = HashMap.newHashMap(server.ownSlots().size());
         for (SlotRange range : server.ownSlots().ranges()) {
             for (int slot = range.first(); slot <= range.last(); slot++) {
-                sizes.put(slot, server.data().keysOf(slot).size() * network.bytesPerKey());
+                sizes.put(slot, 0L);
             }
         }
+        server.data()
+                .eachSlot(slot -> sizes.replace(slot, server.data().keysOf(slot).size() * network.bytesPerKey()));
         return SlotSizes.of(sizes);
     }
 

@@ -169,11 +169,10 @@ command_test_part() {
             ;;
         quick)
             # The compiler and the unit tests of a module use one core.
-            maven verify --threads 1C -DexcludedGroups=long
+            maven verify --threads 1C -DexcludedGroups=long,fresh
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;
-        worlds) test_fresh_worlds ;;
         api) "$ROOT/test-harness/api/check.sh" ;;
         image)
             test_image
@@ -209,10 +208,12 @@ test_shell() {
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
 }
 
-# test_sim all|sample
+# test_sim all|sample: the fresh worlds of CI run in the same JVM, because a new one is slow for its first minute.
 test_sim() {
+    local groups=(-Dgroups=long)
+    [ -z "${VALKEY_OPERATOR_TEST_SHARE:-}" ] || groups=("-Dgroups=long,fresh" "-Dsim.from=$VALKEY_OPERATOR_SOAK_SEED")
     leave_out_other_shares surefire
-    "${MAVEN_BUILT[@]}" -pl test-harness/sim -Dgroups=long "-Dsim.extent=$1" "${LEFT_OUT[@]}" surefire:test
+    "${MAVEN_BUILT[@]}" -pl test-harness/sim "${groups[@]}" "-Dsim.extent=$1" "${LEFT_OUT[@]}" surefire:test
 }
 
 # test_mutation [PACKAGE...]: packages of core, such as plan.volumes. The report is core/target/pit-reports/index.html.

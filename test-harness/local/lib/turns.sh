@@ -4,7 +4,6 @@
 
 SHARES=4
 SHARES_FILE=$ROOT/test-harness/src/test/resources/shares.txt
-FRESH_WORLDS=100
 LEFT_OUT=() # Maven's options that leave out the tests of the other shares
 
 # choose_turn [--share N] [--seed S]: commits in a row get the shares in a row. The choice is exported, because each part has its own process.
@@ -43,7 +42,7 @@ run_turn() {
         3) last=("group parts" site) ;;
         4) last=("${OLDER_TOURS[@]}") ;;
     esac
-    start_lane sim at_low_priority run_parts "sim sample" worlds
+    start_lane sim at_low_priority run_part sim sample
     start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "group week" "${last[@]}"
     await_lanes
 }
@@ -65,9 +64,4 @@ leave_out_other_shares() {
     file=$(mktemp "$ROOT/test-harness/target/other-shares.XXXXXX")
     tests_of_other_shares "$VALKEY_OPERATOR_TEST_SHARE" >"$file"
     LEFT_OUT=("-D$1.excludesFile=$file")
-}
-
-test_fresh_worlds() {
-    say "repeat these worlds with: ./dev sim --seeds $FRESH_WORLDS --from $VALKEY_OPERATOR_SOAK_SEED"
-    command_sim --seeds $FRESH_WORLDS --from "$VALKEY_OPERATOR_SOAK_SEED"
 }

@@ -15,10 +15,12 @@ import com.gomomento.valkey.operator.sim.store.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A user asks for a backup and then for an upgrade, while the quota has no room for the mover. Later it has room for one pod. */
+@Tag("long")
 class BackupUnderQuotaTest {
 
     private static final ClusterKey KEY = new ClusterKey("shop", "cache");

@@ -14,6 +14,7 @@ class MixedSeedsTest {
     private static final int LAST_OF_SHORT = 5;
 
     private static final int OTHERS = 120;
+    private static final int FRESH = 100;
 
     @Test
     void noneOfTheFirstSeedsFails() {
@@ -38,6 +39,16 @@ class MixedSeedsTest {
                         "ended by a full disk",
                         "mover Restore COMPLETED",
                         "mover Import COMPLETED");
+    }
+
+    /** CI takes the first seed from the commit's hash. */
+    @Test
+    @Tag("fresh")
+    void noFreshSeedFails() {
+        long first = Long.getLong("sim.from", LAST_OF_SHORT + OTHERS + 1);
+        System.out.println("repeat the fresh worlds with: ./dev sim --seeds " + FRESH + " --from " + first);
+
+        assertThat(failures(LongStream.range(first, first + FRESH))).isEmpty();
     }
 
     private static List<String> failures(LongStream seeds) {

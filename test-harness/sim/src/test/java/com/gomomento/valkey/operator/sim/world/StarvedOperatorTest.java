@@ -8,9 +8,11 @@ import com.gomomento.valkey.operator.core.plan.Planning;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds whose operators are short of processor time. */
+@Tag("long")
 class StarvedOperatorTest {
 
     private static final String WARNING = "said operator was too slow to read the answers of servers, will retry";

@@ -13,10 +13,12 @@ import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All servers end while no pod can run with the new spec, and the operator forgets what it knew. Nobody corrects the spec for a long time. */
+@Tag("long")
 class UnprovenOutageTest {
 
     private static final String VERSION = "9.1.2";

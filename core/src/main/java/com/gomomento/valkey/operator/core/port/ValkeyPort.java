@@ -64,7 +64,8 @@ public interface ValkeyPort {
 
     /**
      * Runs the deletion of a server's pod while no operator can begin to move slots to that server. If the deletion was or may have been
-     * applied, that lasts for {@link com.gomomento.valkey.operator.core.plan.MoveLimits#LOCK_EXPIRES}. The default locks nothing.
+     * applied, that lasts until the lock is {@link com.gomomento.valkey.operator.core.plan.MoveLimits#LOCK_EXPIRES} old.
+     * The default locks nothing.
      *
      * @return the result of the deletion, or {@link ActionResult.Rejected} if the server could not be locked
      */

@@ -133,8 +133,12 @@ public final class OwnedWriter {
         Map<String, Object> body = withMetadata(rest, metadata);
         Optional<String> before = knownVersion(kind, name);
         Answer answer = api.merge(kind.path(name) + subresource + MANAGER, body);
-        ActionResult result = written(kind, name, body, before, answer);
-        return answer.conflict() || answer.notFound() ? new ActionResult.AlreadyDone() : result;
+        if (!answer.conflict() && !answer.notFound()) {
+            return written(kind, name, body, before, answer);
+        }
+        // After AlreadyDone, callers rely on the mirror to show the object as it is.
+        Answer now = fetch(kind, name);
+        return now.successful() || now.notFound() ? new ActionResult.AlreadyDone() : result(kind, now);
     }
 
     /**

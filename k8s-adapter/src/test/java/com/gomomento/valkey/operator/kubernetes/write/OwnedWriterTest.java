@@ -146,6 +146,21 @@ class OwnedWriterTest {
         }
     }
 
+    @Test
+    void aConflictIsNotPassedOverIfThePodCannotBeReadAgain() throws Exception {
+        FakeApiServer.Script script = exchange -> {
+            int code = exchange.getRequestMethod().equals("GET") ? 403 : 409;
+            json(exchange, code, FakeApiServer.status(code, "Failure", "not now"));
+        };
+        try (FakeApiServer server = new FakeApiServer(script);
+                ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
+            ActionResult result = new OwnedWriter(api, new Mirror())
+                    .mergeUnlessOvertaken(ResourceKind.POD, NAME, "", Map.of("resourceVersion", "5"), Map.of());
+
+            assertThat(result).isInstanceOf(ActionResult.Rejected.class);
+        }
+    }
+
     /**
      * Only watch events wake clusters. So a change that a direct read found first must be reported by the next event.
      */

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
  */
 final class MoveLock implements AutoCloseable {
 
+    static final String TOO_LATE = "the move has taken too long to go on without another look";
+
     /** The call of another operator is usually over in half of this time. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -112,7 +114,7 @@ final class MoveLock implements AutoCloseable {
             tell(subscriber, List.of("PING"));
         }
         if (!isUsable()) {
-            throw new Stopped("the move has taken too long to go on without another look");
+            throw new Stopped(TOO_LATE);
         }
     }
 

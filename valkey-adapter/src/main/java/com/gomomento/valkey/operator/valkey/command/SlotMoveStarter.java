@@ -93,16 +93,23 @@ final class SlotMoveStarter {
             Seen source, Seen target, MoveSlots action, MoveLock lock, Function<Seen, ActionResult> atomic) {
         return prepared(source, target, action, (check, obstacle) -> {
             if (action.method() == MoveSlots.Method.ATOMIC) {
-                ActionResult result = obstacle.isPresent() ? new Rejected(obstacle.get()) : atomic.apply(source);
-                if (result instanceof Unknown) {
-                    lock.keep();
-                }
-                return result;
+                return obstacle.isPresent() ? new Rejected(obstacle.get()) : start(source, lock, atomic);
             }
             // An open slot has keys on both sides, so it is finished as far as that is possible.
             SlotSet slots = obstacle.isPresent() ? SlotMove.open(action.slots(), source, target) : action.slots();
             return run(new SlotMove(executor, lanes, lock, check, source, target), slots, obstacle);
         });
+    }
+
+    private static ActionResult start(Seen source, MoveLock lock, Function<Seen, ActionResult> atomic) {
+        if (!lock.isUsable()) {
+            return new Rejected(MoveLock.TOO_LATE);
+        }
+        ActionResult result = atomic.apply(source);
+        if (result instanceof Unknown) {
+            lock.keep();
+        }
+        return result;
     }
 
     /** Copies the functions. If the target can't take all data, {@code move} gets the reason. */

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -36,11 +37,20 @@ record EmptyShards(Observation observation, SortedMap<NodeName, Target> targets,
         }
         // The source of an atomic migration knows of it before the target does.
         List<Target> ends = Stream.concat(owners.stream(), Stream.of(server)).toList();
-        return valkey.withoutMoves(
-                server,
-                () -> valkey.recheck(ends).values().stream().anyMatch(report -> showsMoveTo(last.id(), report))
-                        ? new ActionResult.Rejected("slots are moving to its server by now")
-                        : deletion.get());
+        return valkey.withoutMoves(server, () -> refusal(last.id(), ends).orElseGet(deletion));
+    }
+
+    private Optional<ActionResult> refusal(NodeId leaving, List<Target> ends) {
+        for (Map.Entry<NodeName, NodeReport> now : valkey.recheck(ends).entrySet()) {
+            if (!(now.getValue() instanceof Reachable server)) {
+                return Optional.of(
+                        new ActionResult.Rejected(now.getKey() + " answered a moment ago and does not any more"));
+            }
+            if (showsMoveTo(leaving, server)) {
+                return Optional.of(new ActionResult.Rejected("slots are moving to its server by now"));
+            }
+        }
+        return Optional.empty();
     }
 
     /** True if a server has no slots and awaits none, so that another operator may have deleted its pod. */
@@ -61,11 +71,10 @@ record EmptyShards(Observation observation, SortedMap<NodeName, Target> targets,
         return Optional.ofNullable(observation.kubernetes().records().get(name)).map(NodeRecord::shard);
     }
 
-    private static boolean showsMoveTo(NodeId id, NodeReport report) {
-        return report instanceof Reachable server
-                && (server.migrations().stream()
-                                .anyMatch(move -> move.active() && move.target().equals(id))
-                        || server.self().openSlots().stream()
-                                .anyMatch(open -> id.equals(open.outgoing() ? open.peer() : server.id())));
+    private static boolean showsMoveTo(NodeId id, Reachable server) {
+        return server.migrations().stream()
+                        .anyMatch(move -> move.active() && move.target().equals(id))
+                || server.self().openSlots().stream()
+                        .anyMatch(open -> id.equals(open.outgoing() ? open.peer() : server.id()));
     }
 }

@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Runs the actions of one plan, batch by batch. {@link FinalCheck} may drop those that may have become harmful. */
 public final class Execution {
@@ -38,6 +36,7 @@ public final class Execution {
     private final ChangeGate gate;
     private final FinalCheck finalCheck;
     private final EmptyShards emptyShards;
+    private final FreshPods freshPods;
     private final SequencedMap<Action, ActionResult> results = new LinkedHashMap<>();
 
     public Execution(
@@ -52,6 +51,7 @@ public final class Execution {
         this.cluster = cluster;
         this.observation = observation;
         this.finalCheck = new FinalCheck(observation, context.targets(), context.valkey());
+        this.freshPods = new FreshPods(kubernetes, cluster);
         this.emptyShards = new EmptyShards(observation, context.targets(), context.valkey());
     }
 
@@ -152,56 +152,31 @@ public final class Execution {
 
     private void send(List<List<ValkeyAction>> batches, Instant plannedAt) {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
-        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, this::areStillPending));
-        late.addAll(movesToDoubtfulPods(all));
+        List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, freshPods::areStillPending));
+        refuseMovesToDoubtfulPods(all);
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {
-            List<ValkeyAction> commands =
-                    batch.stream().filter(command -> !late.contains(command)).toList();
+            List<ValkeyAction> commands = batch.stream()
+                    .filter(command -> !results.containsKey(command))
+                    .toList();
             if (!commands.isEmpty()) {
                 collect(commands, context.valkey().execute(context.targets(), commands));
             }
         }
     }
 
-    /** Returns the moves that would give a server its first slots, unless the API server confirms that those pods stay. */
-    private List<ValkeyAction> movesToDoubtfulPods(List<ValkeyAction> commands) {
-        List<ValkeyAction> moves = new ArrayList<>();
-        List<PodView> pods = new ArrayList<>();
+    /** A server gets its first slots only if its pod stays. After one doubt no other pod is asked for, because each might take seconds. */
+    private void refuseMovesToDoubtfulPods(List<ValkeyAction> commands) {
+        Optional<String> doubt = Optional.empty();
         for (ValkeyAction command : commands) {
             if (command instanceof ValkeyAction.MoveSlots move
                     && emptyShards.isEmpty(move.target().name())) {
-                moves.add(move);
-                Optional.ofNullable(observation
-                                .kubernetes()
-                                .pods()
-                                .get(move.target().name()))
-                        .ifPresent(pods::add);
+                PodView pod = observation.kubernetes().pods().get(move.target().name());
+                doubt = doubt.or(() -> Optional.ofNullable(pod).flatMap(freshPods::doubt));
+                doubt.ifPresent(reason -> collect(List.of(move), List.of(new ActionResult.Rejected(reason))));
             }
         }
-        return areStill(pods, now -> now.filter(pod -> !pod.terminating()).isPresent()) ? List.of() : moves;
-    }
-
-    private boolean areStillPending(List<PodView> pods) {
-        return areStill(
-                pods,
-                now -> now.filter(pod -> pod.phase() != PodView.Phase.PENDING).isEmpty());
-    }
-
-    /** A patch that sets nothing has no effect. If a pod has another version by now, it is refused, and the adapter reads the pod again. */
-    private boolean areStill(List<PodView> pods, Predicate<Optional<PodView>> expected) {
-        for (PodView pod : pods) {
-            var nothing = new KubernetesAction.MarkPod(pod.name(), pod.uid(), new TreeMap<>(), new TreeMap<>());
-            if (kubernetes.markIfUnchanged(cluster, nothing, pod.version()) instanceof ActionResult.Unknown) {
-                return false;
-            }
-        }
-        return pods.isEmpty()
-                || (kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present now
-                        && pods.stream()
-                                .allMatch(pod -> expected.test(
-                                        Optional.ofNullable(now.view().pods().get(pod.name())))));
     }
 
     private void collect(List<? extends Action> actions, List<ActionResult> outcomes) {

@@ -75,10 +75,13 @@ final class OwnedWriter {
     ActionResult afterConditional(ObjectKey key, Reply reply) {
         if (reply instanceof Reply.Conflict || reply instanceof Reply.NotFound) {
             Optional<Stored> known = mirror.get(key);
-            if (fetch(key) instanceof Reply.NotFound) {
+            Reply now = fetch(key);
+            if (now instanceof Reply.NotFound) {
                 known.ifPresent(gone -> mirror.of(key.kind()).knownGone(key, gone.uid()));
             }
-            return new ActionResult.AlreadyDone();
+            return now instanceof Reply.Found || now instanceof Reply.NotFound
+                    ? new ActionResult.AlreadyDone()
+                    : result(now);
         }
         return written(key, () -> reply);
     }

@@ -22,16 +22,17 @@ class LeavingShardTest {
     private static final long SCALE_IN_MILLIS = 15_000;
     private static final long END_MILLIS = 60_000;
 
-    /** The second operator comes while the deletion is on its way, or after the first one's lock has expired. */
+    /** The second operator comes while the deletion is on its way, or after the first one's lock has expired. The API server may refuse it. */
     @ParameterizedTest
-    @CsvSource({"8.1.1, 50", "9.1.2, 50", "8.1.1, 22000", "9.1.2, 22000"})
-    void noSlotMovesToAPodThatIsDeleted(String version, long delayMillis) {
+    @CsvSource({"8.1.1, 50, 0", "9.1.2, 50, 0", "8.1.1, 22000, 0", "9.1.2, 22000, 0", "9.1.2, 22000, 1000"})
+    void noSlotMovesToAPodThatIsDeleted(String version, long delayMillis, int refusedPerMille) {
         CompletableFuture<String> deleted = new CompletableFuture<>();
         World world = new World(scaleIn(version), false, new Program(reportingTo(deleted), Program.PRODUCTION.guard()));
         OperatorHost second = world.operators().getLast();
         world.timeline().after(SCALE_IN_MILLIS - 1, () -> {
             long before = world.api().history(Kind.CLUSTER).getLast().version();
             second.crash(END_MILLIS);
+            second.apiWeather().refuse(refusedPerMille);
             var _ = deleted.thenAccept(podUid -> {
                 String machine =
                         world.machines().container(podUid).orElseThrow().machine();

@@ -54,7 +54,12 @@ public final class Downgrade {
                 if (Guards.canRead(wanted, runs)) {
                     return Optional.empty();
                 }
-                if (refusal.isEmpty() && !server.self().slots().isEmpty()) {
+                // A replica with a copy counts, or the spec would become valid for the moment of a failover.
+                boolean hasData = !server.self().slots().isEmpty()
+                        || server.replication()
+                                .filter(NodeReport.ReplicaLink::copied)
+                                .isPresent();
+                if (refusal.isEmpty() && hasData) {
                     refusal = Optional.of(sentence(wanted, pod.shard(), runs));
                 }
             }

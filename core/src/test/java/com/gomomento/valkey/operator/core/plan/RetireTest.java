@@ -45,6 +45,20 @@ class RetireTest {
     }
 
     @Test
+    void aPodInThePlaceOfAnotherGoesIfItWaitsForAClaimThatIsBeingDeleted() {
+        VolumeScene world = new VolumeScene(3, 1);
+        SceneNode impostor = impostor(world.scene);
+        impostor.phase = PodView.Phase.PENDING;
+        impostor.answers = false;
+        assertThat(actions(world.step(), KubernetesAction.DeletePod.class)).isEmpty();
+
+        world.change(impostor, volume -> volume.terminating = true);
+        assertThat(actions(world.step(), KubernetesAction.DeletePod.class))
+                .extracting(KubernetesAction.DeletePod::name)
+                .containsExactly(impostor.name);
+    }
+
+    @Test
     void aPodInThePlaceOfAnotherStaysWhileItOwnsSlotsOrIsFollowed() {
         Scene scene = Scene.active(3, 1);
         SceneNode impostor = impostor(scene);

@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Start;
+import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -90,10 +91,18 @@ public final class RetireRule implements Rule.Repair {
      */
     private static boolean impostor(Member member, Situation situation) {
         if (!(member.report() instanceof Reachable answer)) {
-            return member.pod()
-                    .flatMap(PodView::trouble)
-                    .filter(PodView.Unschedulable.class::isInstance)
+            PodView pod = member.pod().orElseThrow();
+            // A kubelet mounts no claim that is being deleted, and the claim stays for as long as the pod does.
+            boolean losesClaim = situation
+                    .cluster()
+                    .volumes()
+                    .of(member)
+                    .filter(Volume::terminating)
                     .isPresent();
+            return (losesClaim && pod.phase() == PodView.Phase.PENDING)
+                    || pod.trouble()
+                            .filter(PodView.Unschedulable.class::isInstance)
+                            .isPresent();
         }
         if (Start.isHeldBack(member.record(), answer)) {
             // It has started from a volume. No other server knows of its slots, and the volume stays.

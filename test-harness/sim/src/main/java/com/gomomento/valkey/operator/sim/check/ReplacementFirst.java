@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
@@ -21,6 +22,7 @@ import java.util.function.Predicate;
  *   <li>The process hung for 25 s, or was silent that long and its pod is not Ready. A replica has a copy.
  *   <li>With {@code onNodeLoss: Fast}: a replica with a copy has not reached the process a moment ago, and its pod is not Ready or its
  *       kubelet is out of reach.
+ *   <li>The process has started on an old volume and is still held back, and a replica was promoted meanwhile.
  * </ol>
  */
 public final class ReplacementFirst extends Invariant {
@@ -112,6 +114,14 @@ public final class ReplacementFirst extends Invariant {
                 && report.replication().filter(NodeReport.ReplicaLink::copied).isPresent();
     }
 
+    private static boolean wasOvertaken(Roster.Instance process, Roster.Instance other) {
+        return process.server().serves().isEmpty()
+                && process.server().report().view().lists(Start.PLACEHOLDER)
+                && !other.equals(process)
+                && other.server().successions() > 0
+                && other.server().configEpoch() >= process.server().configEpoch();
+    }
+
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         deleted(verb, before).filter(isBehindAVolume.negate()).ifPresent(process -> {
@@ -127,7 +137,8 @@ public final class ReplacementFirst extends Invariant {
                 boolean later = other.server().answeredWithin(UNSEEN_MILLIS)
                         && other.server().configEpoch() > process.server().configEpoch();
                 boolean serves = cutOff && !other.equals(process) && other.exists() && !truth().cutOff(other);
-                if (other.clusterUid().equals(process.clusterUid()) && (later || serves)) {
+                if (other.clusterUid().equals(process.clusterUid())
+                        && (later || serves || wasOvertaken(process, other))) {
                     left = left.minus(Truth.ownSlots(other.server()));
                 }
                 if ((givenUp || nodeLosses.isLost(process, before, other.server()))

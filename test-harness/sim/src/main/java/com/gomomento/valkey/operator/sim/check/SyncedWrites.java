@@ -199,7 +199,10 @@ public final class SyncedWrites {
                                 || !process.server().importing().isEmpty()))
                 .toList();
         for (Roster.Instance primary : primaries) {
-            primary.server().keys().keySet().forEach(name -> keys.computeIfAbsent(name, _ -> new Debt(cluster, name)));
+            primary.server()
+                    .keys()
+                    .keySet()
+                    .forEach(name -> keys.computeIfAbsent(name, _ -> firstWritten(cluster, name, primary)));
             if (!truth.podStays(primary) && truth.isIsolated(primary)) {
                 givenUp.add(primary.podUid());
             }
@@ -238,6 +241,21 @@ public final class SyncedWrites {
                 debt.cancel();
             }
         }
+    }
+
+    /** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor has ended. */
+    private Debt firstWritten(String cluster, long name, Roster.Instance primary) {
+        Debt debt = new Debt(cluster, name);
+        if (truth.isIsolated(primary)) {
+            truth.roster().all().stream()
+                    .filter(other -> sameShard(other, primary)
+                            && !other.exists()
+                            && other.server().configEpoch() > primary.server().configEpoch()
+                            && other.server().ownSlots().contains(debt.slot()))
+                    .max(Comparator.comparingLong(other -> other.server().configEpoch()))
+                    .ifPresent(successor -> debt.owners.addAll(List.of(primary, successor)));
+        }
+        return debt;
     }
 
     /** A power cut has emptied a promoted replica's {@code nodes.conf}, and its files are not a second newer than the old primary's. */

@@ -34,9 +34,13 @@ public final class Course {
 
     private static final long QUIET_MILLIS = 45_000;
 
+    /** A cluster at rest notices a new Kubernetes node with its next heartbeat. */
+    private static final long HEARTBEAT_MILLIS = 30_000;
+
     private final World world;
     private final Goal goal;
     private final Faults faults;
+    private long lastJoinMillis = -HEARTBEAT_MILLIS;
 
     private Course(World world) {
         this.world = world;
@@ -123,7 +127,11 @@ public final class Course {
     private long settle(long healed) {
         long since = healed;
         while (true) {
+            List<String> machines = world.machines().up();
             world.timeline().passUntil(world.timeline().nowMillis() + LOOK_EVERY_MILLIS);
+            if (!machines.containsAll(world.machines().up())) {
+                lastJoinMillis = world.timeline().nowMillis();
+            }
             Optional<String> gap = goal.firstGap()
                     .or(() -> UsersInForce.firstGap(world.truth()))
                     .or(() -> world.volumes().flatMap(Volumes::firstGap))
@@ -149,9 +157,11 @@ public final class Course {
         long writes = world.effectiveWrites();
         List<String> machines = world.machines().up();
         List<String> toBeMoved = podsThatFailedToMove();
+        boolean justJoined = world.timeline().nowMillis() - lastJoinMillis < HEARTBEAT_MILLIS;
         long until = world.timeline().nowMillis() + QUIET_MILLIS;
         world.timeline().passUntil(until);
-        boolean mayMove = !world.machines().up().equals(machines)
+        boolean mayMove = justJoined
+                || !world.machines().up().equals(machines)
                 || !podsThatFailedToMove().containsAll(toBeMoved);
         if (world.effectiveWrites() != writes && mayMove) {
             // Pods move apart when a Kubernetes node has replaced a dead one, and when the pause after a failed try is

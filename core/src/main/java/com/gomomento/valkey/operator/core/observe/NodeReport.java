@@ -132,7 +132,8 @@ public sealed interface NodeReport {
      * @param downSeconds seconds since the link went down, 0 or more; empty while the link is up, and on a replica that
      *     was never in sync with any primary ({@code master_link_down_since_seconds} is -1)
      * @param primaryHost address of the primary that it replicates from
-     * @param emptied true if it has no keys and no place in the stream of any primary, as after a full sync that broke off
+     * @param emptied true if it has no place in the stream of any primary, and no key of its primary's slots. Its full sync broke off, or it
+     *     has followed another shard until now.
      */
     record ReplicaLink(boolean up, boolean syncing, OptionalLong downSeconds, String primaryHost, boolean emptied) {
         /** Creates the link of a replica that has kept its data. */

@@ -66,6 +66,35 @@ class HalfAnswersIT {
 
     @ParameterizedTest
     @EnumSource
+    void theKeysOfAnotherShardAreNoCopy(Release release) {
+        try (ValkeyServers servers = new ValkeyServers();
+                GlideValkeyPort port = new GlideValkeyPort()) {
+            List<ValkeyServer> all = servers.start(release, 3);
+            ValkeyServer own = all.get(0);
+            ValkeyServer other = all.get(1);
+            ValkeyServer replica = all.get(2);
+            TestCluster cluster = new TestCluster(port, all);
+            cluster.form(2);
+            Dataset data = Dataset.inFirstShare(own, 2, 1).getFirst();
+            data.writeTo(own);
+            Eventually.holds("the replica to have the keys", LIMIT, () -> data.count(replica) == data.count(own));
+            all.forEach(server -> server.call(
+                    "CONFIG", "SET", "repl-diskless-sync-delay", "600", "repl-diskless-sync-max-replicas", "0"));
+
+            replica.call("CLUSTER", "REPLICATE", other.call("CLUSTER", "MYID"));
+            assertThat(cluster.report(replica).replication())
+                    .hasValueSatisfying(link -> assertThat(link.copied()).isFalse());
+
+            replica.call("CLUSTER", "REPLICATE", own.call("CLUSTER", "MYID"));
+            assertThat(cluster.report(replica).replication()).hasValueSatisfying(link -> {
+                assertThat(link.up()).isFalse();
+                assertThat(link.copied()).isTrue();
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aStaleReplicaOfAnEmptyShardAnswersAndHasItsCopy(Release release) {
         try (ValkeyServers servers = new ValkeyServers().with("replica-serve-stale-data no");
                 GlideValkeyPort port = new GlideValkeyPort()) {

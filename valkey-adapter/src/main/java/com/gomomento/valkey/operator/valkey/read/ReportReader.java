@@ -37,6 +37,9 @@ public final class ReportReader {
     /** The value of {@code master_link_down_since_seconds} on a replica whose link was never up. */
     private static final String NEVER = "-1";
 
+    /** The offset of a replica that has dropped its place in the stream. */
+    static final long NO_PLACE = 1;
+
     private static final Pattern SINCE_9 = Pattern.compile("\nvalkey_version:(9|\\d\\d)");
 
     private static final int TEXTS = 4;
@@ -191,7 +194,6 @@ public final class ReportReader {
                 info.count("master_sync_in_progress") != 0,
                 up || info.text(down).equals(NEVER) ? OptionalLong.empty() : OptionalLong.of(info.age(down)),
                 info.text("master_host"),
-                // A replica reports the offset 1 when it has dropped its place in the stream.
-                !up && info.count("slave_repl_offset") == 1 && !info.hasKeys());
+                !up && info.count("slave_repl_offset") == NO_PLACE && !info.hasKeys());
     }
 }

@@ -83,7 +83,9 @@ public final class ServerObserver {
         try (NamespaceShares.Loan _ = lines(target, members)) {
             NodeReport report = ReportReader.read(ask(target), budget.known());
             pauses.remove(address);
-            return report instanceof Reachable server ? budget.admit(trimmed(server)) : report;
+            return report instanceof Reachable server
+                    ? budget.admit(trimmed(ForeignKeys.discount(server, connections, target)))
+                    : report;
         } catch (NoAnswer e) {
             if (e.oversized().isPresent()) {
                 Duration length = last == null

@@ -117,7 +117,15 @@ final class Replication {
                 state == State.UP,
                 state == State.SYNCING,
                 silent ? OptionalLong.empty() : OptionalLong.of((network.now() - downSince) / 1000),
-                host);
+                host,
+                history == NO_HISTORY && hasOnlyForeignKeys());
+    }
+
+    private boolean hasOnlyForeignKeys() {
+        SlotSet slots = server.table().shardPrimary().slots;
+        return !server.data().isEmpty()
+                && !slots.isEmpty()
+                && server.data().keysOf(slots).isEmpty();
     }
 
     /** Returns for how long no change can have reached the replica, in ms. */

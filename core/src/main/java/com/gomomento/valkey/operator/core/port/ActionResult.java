@@ -6,6 +6,11 @@ import java.util.SortedMap;
 /** The result of one action. */
 public sealed interface ActionResult {
 
+    /** True for {@link Applied} and {@link Unknown}. A caller must reckon with the action's effect in both cases. */
+    default boolean perhapsApplied() {
+        return this instanceof Applied || this instanceof Unknown;
+    }
+
     /** The action was done now. */
     record Applied() implements ActionResult {}
 

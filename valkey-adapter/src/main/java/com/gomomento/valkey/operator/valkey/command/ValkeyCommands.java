@@ -102,7 +102,7 @@ public final class ValkeyCommands {
         try (MoveLock lock = newLock()) {
             lock.take(server);
             ActionResult result = deletion.get();
-            if (result instanceof Applied || result instanceof Unknown) {
+            if (result.perhapsApplied()) {
                 // The server runs on until its kubelet hears of the deletion.
                 lock.keep();
             }

@@ -242,7 +242,7 @@ public final class ActionJournal {
      * late. Users alert on these lines, and must not miss a failover for that reason.
      */
     public static boolean wasIssued(ActionResult result) {
-        return result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown;
+        return result.perhapsApplied();
     }
 
     /** Returns the line for a failover that has a reason of its own. */

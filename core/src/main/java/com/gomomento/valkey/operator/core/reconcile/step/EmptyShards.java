@@ -3,8 +3,6 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
-import com.gomomento.valkey.operator.core.model.ShardId;
-import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -32,7 +30,8 @@ record EmptyShards(Observation observation, SortedMap<NodeName, Target> targets,
         }
         List<Target> owners = owners();
         if (owners.isEmpty()
-                || owners.stream().anyMatch(owner -> shard(owner.name()).equals(shard(name)))) {
+                || owners.stream()
+                        .anyMatch(owner -> Observations.shareShard(observation.kubernetes(), owner.name(), name))) {
             return deletion.get();
         }
         // The source of an atomic migration knows of it before the target does.
@@ -65,10 +64,6 @@ record EmptyShards(Observation observation, SortedMap<NodeName, Target> targets,
                 .filter(target -> observation.report(target.name()) instanceof Reachable last
                         && !last.self().slots().isEmpty())
                 .toList();
-    }
-
-    private Optional<ShardId> shard(NodeName name) {
-        return Optional.ofNullable(observation.kubernetes().records().get(name)).map(NodeRecord::shard);
     }
 
     private static boolean showsMoveTo(NodeId id, Reachable server) {

@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -106,12 +105,9 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
      * because these have its data. Otherwise it may have the last copy.
      */
     private boolean othersHaveData(NodeName name) {
-        SortedMap<NodeName, NodeRecord> records = observation.kubernetes().records();
-        Optional<ShardId> shard = Optional.ofNullable(records.get(name)).map(NodeRecord::shard);
         List<NodeName> witnesses = targets.keySet().stream()
                 .filter(other -> observation.report(other) instanceof NodeReport.Reachable)
-                .filter(other ->
-                        shard.equals(Optional.ofNullable(records.get(other)).map(NodeRecord::shard)))
+                .filter(other -> Observations.shareShard(observation.kubernetes(), name, other))
                 .toList();
         return areUnchanged(witnesses);
     }

@@ -3,7 +3,9 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import java.util.Optional;
@@ -30,6 +32,15 @@ public final class Observations {
     public static Optional<NodeId> recordedId(KubernetesView view, NodeName member) {
         return Optional.ofNullable(view.records().get(member))
                 .flatMap(record -> record.status().nodeId());
+    }
+
+    /** True if the ValkeyNodes of two members name the same shard. */
+    static boolean shareShard(KubernetesView view, NodeName one, NodeName other) {
+        return shard(view, one).equals(shard(view, other));
+    }
+
+    private static Optional<ShardId> shard(KubernetesView view, NodeName member) {
+        return Optional.ofNullable(view.records().get(member)).map(NodeRecord::shard);
     }
 
     /** True if the status of a member's ValkeyNode calls it a primary. */

@@ -54,8 +54,7 @@ public record Results(SequencedMap<Action, ActionResult> byAction) {
         SortedMap<String, Instant> pending = new TreeMap<>(before);
         pending.values().removeIf(shows -> !shows.isAfter(now));
         byAction.forEach((action, result) -> {
-            boolean given = result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown;
-            if (given && action.settles().isPositive()) {
+            if (result.perhapsApplied() && action.settles().isPositive()) {
                 pending.put(action.key(), now.plus(action.settles()));
                 FailoverEvents.noteIfPlanned(action, pending, now);
             }

@@ -112,7 +112,7 @@ public final class NoOlderCopy extends Invariant {
     public void moment() {
         synced.update();
         lostAtMillis.forEach(this::checkTold);
-        for (SyncedWrites.Debt debt : synced.all()) {
+        for (Debt debt : synced.all()) {
             debt.owner().filter(owner -> serves(owner.server(), debt.slot())).ifPresent(owner -> {
                 long has = owner.server().keys().getOrDefault(debt.name, 0L);
                 if (has < debt.atRisk) {
@@ -130,7 +130,7 @@ public final class NoOlderCopy extends Invariant {
     }
 
     /** Without its newest volume, a shard goes on with another complete one. */
-    private void checkNotEmpty(Roster.Instance owner, SyncedWrites.Debt debt) {
+    private void checkNotEmpty(Roster.Instance owner, Debt debt) {
         boolean startedEmpty = owner.server().successions() == 0
                 && owner.server()
                         .persistence()

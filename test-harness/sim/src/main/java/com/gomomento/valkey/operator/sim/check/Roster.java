@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.valkey.Disk;
+import com.gomomento.valkey.operator.sim.valkey.Persistence;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -29,6 +31,14 @@ public final class Roster {
         /** True until the process ends, even while it is frozen. */
         public boolean exists() {
             return !server.hasEnded();
+        }
+
+        boolean sharesShardWith(Instance other) {
+            return clusterUid().equals(other.clusterUid()) && shard().equals(other.shard());
+        }
+
+        Optional<Disk> disk() {
+            return server().persistence().map(Persistence::disk);
         }
 
         @Override

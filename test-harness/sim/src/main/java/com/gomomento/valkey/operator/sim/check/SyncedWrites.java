@@ -1,12 +1,10 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
-import com.gomomento.valkey.operator.sim.valkey.Persistence;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,40 +33,6 @@ import java.util.stream.Stream;
  * <p>A server of a deleted cluster adds nothing if it was promoted only after the deletion, or if a new cluster has begun without storage.
  */
 public final class SyncedWrites {
-
-    /** What is owed of one key. */
-    static final class Debt {
-        final String cluster;
-        final long name;
-        long version;
-
-        /** A newer version that the user has skipped, or that a primary took before its first file was complete. Its loss must be told. */
-        long atRisk;
-
-        /** The volume that has that version. */
-        Optional<Disk> disk = Optional.empty();
-
-        /** The process that took the slot last, and those before it. */
-        private final List<Roster.Instance> owners = new ArrayList<>();
-
-        Debt(String cluster, long name) {
-            this.cluster = cluster;
-            this.name = name;
-        }
-
-        int slot() {
-            return (int) (name >>> 32);
-        }
-
-        Optional<Roster.Instance> owner() {
-            return owners.isEmpty() ? Optional.empty() : Optional.of(owners.getLast());
-        }
-
-        private void cancel() {
-            version = 0;
-            disk = Optional.empty();
-        }
-    }
 
     private final Truth truth;
     private final PersistentVolumes volumes;
@@ -126,7 +90,7 @@ public final class SyncedWrites {
                 .filter(primary -> !server.hasCopy()
                         || truth.roster()
                                 .find(primary)
-                                .filter(lead -> wasReplaced(lead) || !sameShard(lead, replica))
+                                .filter(lead -> wasReplaced(lead) || !lead.sharesShardWith(replica))
                                 .isPresent())
                 .isPresent();
         return claims(namesByUid.getOrDefault(replica.clusterUid(), "")).stream()
@@ -140,7 +104,7 @@ public final class SyncedWrites {
         return !truth.podExists(primary)
                 && all().stream()
                         .flatMap(debt -> debt.owner().stream())
-                        .anyMatch(last -> sameShard(last, primary)
+                        .anyMatch(last -> last.sharesShardWith(primary)
                                 && last.server().configEpoch()
                                         > primary.server().configEpoch());
     }
@@ -217,7 +181,7 @@ public final class SyncedWrites {
                 unowed.add(primary.podUid());
             }
             if (promoted) {
-                keys.values().stream().filter(debt -> concerns(debt, primary)).forEach(debt -> succeed(debt, primary));
+                keys.values().stream().filter(debt -> debt.concerns(primary)).forEach(debt -> debt.succeed(primary));
             }
         }
         List<Disk> kept = wantsVolumes(cluster)
@@ -231,7 +195,7 @@ public final class SyncedWrites {
         boolean anyGivenStays = skippedClaims.stream().anyMatch(claim -> !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
-            forgiveTracelessPromotion(debt);
+            debt.forgiveTracelessPromotion();
             if (debt.disk.filter(kept::contains).isEmpty()) {
                 if (isDeleted(debt) && (!anyGivenStays || !wantsVolumes(cluster))) {
                     debt.atRisk = 0;
@@ -248,7 +212,7 @@ public final class SyncedWrites {
         Debt debt = new Debt(cluster, name);
         if (truth.isIsolated(primary)) {
             truth.roster().all().stream()
-                    .filter(other -> sameShard(other, primary)
+                    .filter(other -> other.sharesShardWith(primary)
                             && !other.exists()
                             && other.server().configEpoch() > primary.server().configEpoch()
                             && other.server().ownSlots().contains(debt.slot()))
@@ -258,55 +222,11 @@ public final class SyncedWrites {
         return debt;
     }
 
-    /** A power cut has emptied a promoted replica's {@code nodes.conf}, and its files are not a second newer than the old primary's. */
-    private static void forgiveTracelessPromotion(Debt debt) {
-        if (debt.owners.size() < 2 || debt.owners.getLast().exists()) {
-            return;
-        }
-        Optional<Disk> heirs = diskOf(debt.owners.getLast()).filter(disk -> !disk.isMounted());
-        Optional<Disk> olds = diskOf(debt.owners.get(debt.owners.size() - 2)).filter(disk -> !disk.isMounted());
-        if (heirs.isPresent()
-                && olds.isPresent()
-                && debt.owners.getLast().server().successions() > 0) {
-            Reading heir = heirs.get().read();
-            Reading old = olds.get().read();
-            if (heir.nodes().isEmpty()
-                    && old.nodes().isPresent()
-                    && heir.writtenAt().getEpochSecond() == old.writtenAt().getEpochSecond()) {
-                debt.version = Math.min(debt.version, olds.get().syncedVersion(debt.name));
-            }
-        }
-    }
-
     /** True if the user has deleted the cluster that had the key. A new cluster of its name has lost nothing. */
     private boolean isDeleted(Debt debt) {
         return debt.owner()
                 .filter(owner -> truth.cluster(owner.clusterUid()).isEmpty())
                 .isPresent();
-    }
-
-    private static boolean concerns(Debt debt, Roster.Instance successor) {
-        return successor.server().ownSlots().contains(debt.slot())
-                || successor.server().importing().contains(debt.slot())
-                || debt.owner()
-                        .filter(owner -> owner.shard().equals(successor.shard()))
-                        .isPresent();
-    }
-
-    private static void succeed(Debt debt, Roster.Instance successor) {
-        debt.atRisk = 0;
-        Optional<Disk> disk = diskOf(successor);
-        if (disk.isEmpty()) {
-            debt.cancel();
-        } else if (disk.get().isUpToDate()) {
-            debt.version = Math.min(debt.version, disk.get().syncedVersion(debt.name));
-            debt.disk = disk;
-        } else {
-            debt.version = Math.min(debt.version, successor.server().keys().getOrDefault(debt.name, 0L));
-        }
-        if (successor.server().ownSlots().contains(debt.slot())) {
-            debt.owners.add(successor);
-        }
     }
 
     private void follow(Debt debt, List<Roster.Instance> primaries) {
@@ -317,8 +237,8 @@ public final class SyncedWrites {
             // The operator may have raised its epoch above the successor's.
             boolean isBack = (debt.owners.contains(primary) || reignedEarlier(primary, debt))
                     && isOnGivenUpSide(debt.owners.getLast(), primary);
-            if (isBack || wasPromotedByHand(primary, debt)) {
-                succeed(debt, primary);
+            if (isBack || debt.wasPromotedByHand(primary)) {
+                debt.succeed(primary);
             } else {
                 debt.owners.add(primary);
             }
@@ -343,16 +263,6 @@ public final class SyncedWrites {
                                         && truth.network().reaches(other.server(), successor.server())));
     }
 
-    /** Such a replica ran beside its primary, with no higher epoch, and so has none of the keys that came later. */
-    private static boolean wasPromotedByHand(Roster.Instance primary, Debt debt) {
-        return primary.server().successions() > 0
-                && debt.owner()
-                        .filter(last -> sameShard(last, primary)
-                                && last.server().configEpoch()
-                                        >= primary.server().configEpoch())
-                        .isPresent();
-    }
-
     /** True for an earlier primary of the key's slot, also if the key was first written after it had been outvoted. */
     private boolean ledBefore(Roster.Instance primary, Debt debt) {
         return debt.owners.contains(primary)
@@ -363,13 +273,9 @@ public final class SyncedWrites {
 
     private boolean reignedEarlier(Roster.Instance primary, Debt debt) {
         return debt.owner()
-                .filter(last ->
-                        sameShard(last, primary) && reigns.indexOf(primary.podUid()) < reigns.indexOf(last.podUid()))
+                .filter(last -> last.sharesShardWith(primary)
+                        && reigns.indexOf(primary.podUid()) < reigns.indexOf(last.podUid()))
                 .isPresent();
-    }
-
-    private static boolean sameShard(Roster.Instance one, Roster.Instance other) {
-        return one.clusterUid().equals(other.clusterUid()) && one.shard().equals(other.shard());
     }
 
     /**
@@ -391,7 +297,7 @@ public final class SyncedWrites {
         if (unowed.contains(primary.podUid())) {
             return;
         }
-        Optional<Disk> disk = diskOf(primary);
+        Optional<Disk> disk = primary.disk();
         if (disk.isEmpty() && primary.server().keys().getOrDefault(debt.name, 0L) >= debt.version) {
             debt.cancel();
         }
@@ -407,9 +313,5 @@ public final class SyncedWrites {
                     debt.version = files.syncedVersion(debt.name);
                     debt.disk = disk;
                 });
-    }
-
-    private static Optional<Disk> diskOf(Roster.Instance process) {
-        return process.server().persistence().map(Persistence::disk);
     }
 }

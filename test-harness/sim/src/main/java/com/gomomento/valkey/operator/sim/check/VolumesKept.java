@@ -34,7 +34,7 @@ public final class VolumesKept extends Invariant {
         List<Disk> others = synced.claims(before.claim().cluster()).stream()
                 .flatMap(claim -> synced.disk(claim).stream())
                 .toList();
-        for (SyncedWrites.Debt debt : synced.all()) {
+        for (Debt debt : synced.all()) {
             if (debt.version > 0 && debt.disk.equals(deleted)) {
                 debt.disk = others.stream()
                         .filter(other -> other.syncedVersion(debt.name) >= debt.version)

@@ -127,11 +127,7 @@ public final class Course {
     private long settle(long healed) {
         long since = healed;
         while (true) {
-            List<String> machines = world.machines().up();
-            world.timeline().passUntil(world.timeline().nowMillis() + LOOK_EVERY_MILLIS);
-            if (!machines.containsAll(world.machines().up())) {
-                lastJoinMillis = world.timeline().nowMillis();
-            }
+            pass(LOOK_EVERY_MILLIS);
             Optional<String> gap = goal.firstGap()
                     .or(() -> UsersInForce.firstGap(world.truth()))
                     .or(() -> world.volumes().flatMap(Volumes::firstGap))
@@ -155,18 +151,15 @@ public final class Course {
     private void stayQuiet() {
         world.volumes().ifPresent(Volumes::rest);
         long writes = world.effectiveWrites();
-        List<String> machines = world.machines().up();
         List<String> toBeMoved = podsThatFailedToMove();
-        boolean justJoined = world.timeline().nowMillis() - lastJoinMillis < HEARTBEAT_MILLIS;
-        long until = world.timeline().nowMillis() + QUIET_MILLIS;
-        world.timeline().passUntil(until);
-        boolean mayMove = justJoined
-                || !world.machines().up().equals(machines)
+        long since = world.timeline().nowMillis();
+        pass(QUIET_MILLIS);
+        boolean mayMove = lastJoinMillis > since - HEARTBEAT_MILLIS
                 || !podsThatFailedToMove().containsAll(toBeMoved);
         if (world.effectiveWrites() != writes && mayMove) {
             // Pods move apart when a Kubernetes node has replaced a dead one, and when the pause after a failed try is
             // over.
-            settle(until);
+            settle(since + QUIET_MILLIS);
             stayQuiet();
             return;
         }
@@ -179,6 +172,14 @@ public final class Course {
         goal.firstGap().ifPresent(gap -> {
             throw new Violation("L1 Convergence", "every cluster matched its spec, but did not stay that way: " + gap);
         });
+    }
+
+    private void pass(long millis) {
+        List<String> machines = world.machines().up();
+        world.timeline().passUntil(world.timeline().nowMillis() + millis);
+        if (!machines.containsAll(world.machines().up())) {
+            lastJoinMillis = world.timeline().nowMillis();
+        }
     }
 
     private List<String> podsThatFailedToMove() {

@@ -26,8 +26,8 @@ public final class Journeys {
         SortedMap<String, Scenario> all = new TreeMap<>();
         all.put("bootstrap", journey(ATOMIC, 3, 1, List.of()));
         // These salts turn 2 shards into 4, and 4 into 2.
-        all.put("scale out", journey(ATOMIC, 2, 1, List.of(at(Happening.Kind.WISH_SHARDS, shards(4)))));
-        all.put("scale in", journey(KEY_BY_KEY, 4, 1, List.of(at(Happening.Kind.WISH_SHARDS, shards(2)))));
+        all.put("scale out", journey(ATOMIC, 2, 1, List.of(at(Happening.Kind.WISH_SHARDS, Users.saltFor(4)))));
+        all.put("scale in", journey(KEY_BY_KEY, 4, 1, List.of(at(Happening.Kind.WISH_SHARDS, Users.saltFor(2)))));
         all.put("roll", journey(ATOMIC, 2, 1, List.of(at(Happening.Kind.WISH_TEMPLATE, 1))));
         all.put("replace", journey(KEY_BY_KEY, 3, 1, List.of(at(Happening.Kind.KILL_SERVER, 1))));
         all.put("quorum", journey(ATOMIC, 3, 1, List.of(at(Happening.Kind.KILL_MAJORITY, 1))));
@@ -86,14 +86,5 @@ public final class Journeys {
 
     private static Happening at(Happening.Kind kind, long salt) {
         return new Happening(STANDS_MILLIS, kind, salt);
-    }
-
-    /** Returns the first salt with which a user asks for {@code wanted} shards. */
-    private static long shards(int wanted) {
-        long salt = 1;
-        while (Users.shardsFor(salt) != wanted) {
-            salt++;
-        }
-        return salt;
     }
 }

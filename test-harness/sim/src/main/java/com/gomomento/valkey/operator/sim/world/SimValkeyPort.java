@@ -192,7 +192,7 @@ final class SimValkeyPort implements ValkeyPort {
         }
         lock.get().endWith(life);
         ActionResult result = deletion.get();
-        if (!(result instanceof ActionResult.Applied || result instanceof ActionResult.Unknown)) {
+        if (!result.perhapsApplied()) {
             lock.get().release();
         }
         return result;

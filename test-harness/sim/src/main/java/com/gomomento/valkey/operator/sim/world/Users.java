@@ -157,11 +157,15 @@ final class Users {
         return 1 + dice.below(5);
     }
 
-    /** Returns the number of shards that a happening with this salt asks for, if there is only one cluster. */
-    static int shardsFor(long salt) {
-        Dice dice = new Dice(salt);
-        dice.below(1);
-        return shards(dice);
+    /** Returns the first salt with which a happening asks for this number of shards, if there is only one cluster. */
+    static long saltFor(int shards) {
+        for (long salt = 1; ; salt++) {
+            Dice dice = new Dice(salt);
+            dice.below(1);
+            if (shards(dice) == shards) {
+                return salt;
+            }
+        }
     }
 
     /** Lets the ValkeyConfig of the first cluster name the ValkeyImage of this version. */

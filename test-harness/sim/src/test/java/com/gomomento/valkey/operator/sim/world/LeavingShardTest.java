@@ -12,7 +12,6 @@ import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -62,16 +61,13 @@ class LeavingShardTest {
     }
 
     private static Scenario scaleIn(String version) {
-        long toOneShard = LongStream.iterate(0, salt -> salt + 1)
-                .filter(salt -> Users.shardsFor(salt) == 1)
-                .findFirst()
-                .orElseThrow();
+
         return new Scenario(
                 1,
                 2,
                 3,
                 List.of(new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), version, 2, 0)),
-                List.of(new Happening(SCALE_IN_MILLIS, Happening.Kind.WISH_SHARDS, toOneShard)),
+                List.of(new Happening(SCALE_IN_MILLIS, Happening.Kind.WISH_SHARDS, Users.saltFor(1))),
                 END_MILLIS);
     }
 

@@ -207,13 +207,13 @@ public final class SyncedWrites {
         }
     }
 
-    /** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor has ended. */
+    /** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor does not serve. */
     private Debt firstWritten(String cluster, long name, Roster.Instance primary) {
         Debt debt = new Debt(cluster, name);
         if (truth.isIsolated(primary)) {
             truth.roster().all().stream()
                     .filter(other -> other.sharesShardWith(primary)
-                            && !other.exists()
+                            
                             && other.server().configEpoch() > primary.server().configEpoch()
                             && other.server().ownSlots().contains(debt.slot()))
                     .max(Comparator.comparingLong(other -> other.server().configEpoch()))

@@ -160,7 +160,7 @@ public final class SyncedWrites {
                 .filter(process -> process.exists()
                         && cluster.equals(namesByUid.get(process.clusterUid()))
                         && (!process.server().ownSlots().isEmpty()
-                                || !process.server().importing().isEmpty()))
+                                || !process.server().importing().isEmpty())) .filter(process -> !isElectedInVain(process))
                 .toList();
         for (Roster.Instance primary : primaries) {
             primary.server()
@@ -207,7 +207,13 @@ public final class SyncedWrites {
         }
     }
 
-    /** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor does not serve. */
+    /** True for a replica that was elected on a side which had been given up, after the operator had raised its primary's epoch. */
+private boolean isElectedInVain(Roster.Instance elected) {
+ return !reigns.contains(elected.podUid()) && truth.isIsolated(elected) && truth.roster().all().stream().anyMatch(other -> other.sharesShardWith(elected)
+   && other.server().configEpoch() > elected.server().configEpoch() && other.server().ownSlots().intersects(elected.server().ownSlots()) && isOnGivenUpSide(elected, other));
+}
+
+/** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor does not serve. */
     private Debt firstWritten(String cluster, long name, Roster.Instance primary) {
         Debt debt = new Debt(cluster, name);
         if (truth.isIsolated(primary)) {

@@ -127,10 +127,11 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
         List<Roster.Instance> owners = claimants.stream()
                 .filter(one -> claimants.stream().noneMatch(other -> hasMore(other, one)))
                 .toList();
-        long reached = owners.stream()
-                .filter(owner -> owner.equals(process) || network.reaches(process.server(), owner.server()))
-                .count();
-        return !owners.isEmpty() && 2 * reached <= owners.size();
+        // A primary that was replaced behind a cut has no vote beside its successor's.
+long reached = votes(owners.stream().filter(owner -> owner.equals(process) || network.reaches(process.server(), owner.server())));
+return !owners.isEmpty() && 2 * reached <= votes(owners.stream()); }
+
+private static long votes(Stream<Roster.Instance> owners) { return owners.map(owner -> ownSlots(owner.server())).distinct().count();
     }
 
     private static boolean hasMore(Roster.Instance process, Roster.Instance than) {

@@ -147,7 +147,8 @@ public final class ResizeRule implements Rule.Repair {
                 && size.makeRoom(made, backedUp ? FullSyncMemory.neededForBackup(member, situation) : needed)) {
             return;
         }
-        if (changes) {
+        if (changes && backedUp && isTooSmallForSnapshot(member, pod, situation)) {
+draft.waitUntil("the backup that reads " + member.name() + " is over"); } else if (changes) {
             size.change(InPlaceResize.wanted(pod, situation));
         } else if (!copied
                 && !situation.shardOf(member).isReplacing()
@@ -158,7 +159,13 @@ public final class ResizeRule implements Rule.Repair {
         }
     }
 
-    /** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
+    /** True if the spec would take away memory that a running backup has counted on. */
+private static boolean isTooSmallForSnapshot(Member source, PodView pod, Situation situation) {
+ long wanted = InPlaceResize.wanted(pod, situation).memoryBytes();
+ return BackupSources.running(situation).isPresent() && wanted < pod.sizing().orElseThrow().asked().memoryBytes() && wanted < FullSyncMemory.neededForBackup(source, situation);
+}
+
+/** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
     private static boolean awaitsItsMaxmemory(Member member, Situation situation) {
         return situation.basis() != Situation.Basis.DECLARED
                 && FullSyncMemory.noted(member.pod().orElseThrow()) > 0

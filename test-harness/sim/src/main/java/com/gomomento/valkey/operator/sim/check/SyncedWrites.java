@@ -253,7 +253,7 @@ private boolean isElectedInVain(Roster.Instance elected) {
                 .filter(primaries::contains)
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()));
         owner.ifPresent(primary -> raise(debt, primary));
-        if (owner.isPresent()) {
+        if (owner.flatMap(Roster.Instance::disk).isPresent()) {
             primaries.stream()
                     .filter(primary -> primary.server().importing().contains(debt.slot()))
                     .forEach(primary -> raise(debt, primary));

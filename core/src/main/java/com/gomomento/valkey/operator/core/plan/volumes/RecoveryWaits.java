@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
+import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -42,7 +43,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     private boolean isInTheWay(Member member) {
         if (member.live()) {
             return member.follows()
-                    .filter(id -> situation.standing(id).isEmpty() && (!member.holdsCopy() || startsFromVolumeOf(id)))
+                    .filter(id -> situation.standing(id).isEmpty() && (!member.holdsCopy() || startsAheadOf(member, id)))
                     .isPresent();
         }
         Optional<Volume> volume = situation.cluster().volumes().of(member);
@@ -51,13 +52,9 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
                 && volume.filter(skipped::has).isPresent();
     }
 
-    /** True if that primary's volume has been read, and has all its data. A replica with older data is then no longer needed. */
-    private boolean startsFromVolumeOf(NodeId primary) {
-        return outage.best()
-                .filter(CandidateVolume::isComplete)
-                .flatMap(CandidateVolume::position)
-                .filter(position -> position.id().equals(primary))
-                .isPresent();
+    /** True if the volume of a replica's primary, or of a later one, has been read and has all its data. The replica is then no longer needed. */
+private boolean startsAheadOf(Member replica, NodeId primary) {
+return outage.best().filter(CandidateVolume::isComplete).filter(best -> best.position().map(Position::id).equals(Optional.of(primary)) || Outage.volumesAheadOf(replica, situation).anyMatch(best.volume()::equals)).isPresent();
     }
 
     private boolean forAnAnswer() {

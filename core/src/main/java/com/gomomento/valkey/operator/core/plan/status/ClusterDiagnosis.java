@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -162,7 +163,9 @@ final class ClusterDiagnosis {
                 .filter(member ->
                         !member.lost() && member.pod().filter(PodView::ready).isPresent())
                 .count();
-        if (situation.live().isEmpty() && ready > 0) {
+        // A server that has started from a volume answers before it counts as live.
+boolean anyAnswers = situation.members().values().stream().anyMatch(member -> member.live() || (!member.lost() && member.report() instanceof NodeReport.Reachable));
+if (!anyAnswers && ready > 0) {
             // No server is left to tell whether the servers or the network are the problem.
             draft.because(
                     Reason.Kind.UNSERVED,

@@ -138,7 +138,7 @@ final class Rejoin {
 
     private static Optional<String> obstacle(Member member, Outage outage, Situation situation) {
         if (!Filling.mayFollow(member, situation)) {
-            return Optional.of("it is closed to clients");
+            return Optional.of("it is closed to clients" + accessTrouble(member, situation));
         }
         if (member.record().status().podUid().isEmpty()) {
             return Optional.of("its ValkeyNode names its pod");
@@ -152,7 +152,11 @@ final class Rejoin {
                 .findFirst();
     }
 
-    private static void end(Member member, String why, Draft draft) {
+    /** Returns why a server lacks its users, in brackets. During an outage, the status has no room for that reason by itself. */
+private static String accessTrouble(Member member, Situation situation) {
+return situation.cluster().access().reasons().stream().filter(reason -> reason.kind() != Reason.Kind.PROGRESS).map(Reason::text).filter(text -> text.contains(member.name().value())).findFirst().map(text -> " (" + text + ")").orElse(""); }
+
+private static void end(Member member, String why, Draft draft) {
         draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name() + ", because " + why);
         draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), 0));
     }

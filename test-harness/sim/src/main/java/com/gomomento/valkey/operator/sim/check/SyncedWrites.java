@@ -218,9 +218,7 @@ private boolean isElectedInVain(Roster.Instance elected) {
         Debt debt = new Debt(cluster, name);
         if (truth.isIsolated(primary)) {
             truth.roster().all().stream()
-                    .filter(other -> other.sharesShardWith(primary)
-                            
-                            && other.server().configEpoch() > primary.server().configEpoch()
+                    .filter(other -> other.clusterUid().equals(primary.clusterUid()) && other.server().configEpoch() > primary.server().configEpoch()
                             && other.server().ownSlots().contains(debt.slot()))
                     .max(Comparator.comparingLong(other -> other.server().configEpoch()))
                     .ifPresent(successor -> debt.owners.addAll(List.of(primary, successor)));

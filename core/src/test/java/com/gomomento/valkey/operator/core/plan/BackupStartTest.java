@@ -1,9 +1,5 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import java.util.Optional;
-import java.util.TreeMap;
-import com.gomomento.valkey.operator.core.model.Resources;
-import com.gomomento.valkey.operator.core.observe.PodView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.backup.BackupAction;
@@ -15,12 +11,16 @@ import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** When a backup may begin, and what its mover is told. */
@@ -173,30 +173,32 @@ class BackupStartTest {
 
     @Test
     void aSourceShrinksOnlyAfterItsSnapshot() {
- PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
- for (SceneNode node : world.scene.nodes) {
-   node.annotations = Optional.of(new TreeMap<>(node.pod().orElseThrow().annotations()));
-   node.template = Optional.of(ServerConfig.template(world.scene.spec()).hex());
-   node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
- }
- world.add("one", Scene.NOW, BackupStatus.NEW);
- world.awaitMover();
- world.report(MoverReport.Stage.COPYING, "");
- world.scene.resources = new Resources("1", "60Mi", 60 * MIB);
- SceneNode source = busyReplica(50_000);
- source.usedBytes = 40 * MIB;
- source.maxBytes = ServerConfig.maxmemory(world.scene.spec());
- source.annotations.orElseThrow().put(Markers.RESIZED_TO, Long.toString(60 * MIB));
- ResizePod shrink = new ResizePod(source.pod().orElseThrow(), "1", "60Mi");
+        PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
+        for (SceneNode node : world.scene.nodes) {
+            node.annotations =
+                    Optional.of(new TreeMap<>(node.pod().orElseThrow().annotations()));
+            node.template =
+                    Optional.of(ServerConfig.template(world.scene.spec()).hex());
+            node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
+        }
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+        world.awaitMover();
+        world.report(MoverReport.Stage.COPYING, "");
+        world.scene.resources = new Resources("1", "60Mi", 60 * MIB);
+        SceneNode source = busyReplica(50_000);
+        source.usedBytes = 40 * MIB;
+        source.maxBytes = ServerConfig.maxmemory(world.scene.spec());
+        source.annotations.orElseThrow().put(Markers.RESIZED_TO, Long.toString(60 * MIB));
+        ResizePod shrink = new ResizePod(source.pod().orElseThrow(), "1", "60Mi");
 
- assertThat(Plans.actions(world.step(), ResizePod.class)).doesNotContain(shrink);
+        assertThat(Plans.actions(world.step(), ResizePod.class)).doesNotContain(shrink);
 
- world.report(MoverReport.Stage.FAILED, "the store is down");
- assertThat(Plans.actions(world.step(), ResizePod.class)).contains(shrink);
-}
+        world.report(MoverReport.Stage.FAILED, "the store is down");
+        assertThat(Plans.actions(world.step(), ResizePod.class)).contains(shrink);
+    }
 
-@Test
-void aBackupSaysWhyItsMoverWasRefused() {
+    @Test
+    void aBackupSaysWhyItsMoverWasRefused() {
         world.refuse(BackupAction.Start.key(MoverUser.BACKUP), 1, "denied by a policy");
         world.add("one", Scene.NOW, BackupStatus.NEW);
 

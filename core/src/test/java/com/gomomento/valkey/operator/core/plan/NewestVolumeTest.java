@@ -51,7 +51,7 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, volume", "0, waiting for the election of its replica"})
+    @CsvSource({"1, has no live copy; removing pod", "0, waiting for the election of its replica"})
     void aReplicaThatTurnsUpAfterItsPrimaryWasReplacedYieldsToALaterPrimarysVolume(long later, String said) {
         SceneNode forgotten = new SceneNode(scene, 0, 0, scene.add(0, 2).name);
         scene.nodes.removeLast();
@@ -66,6 +66,19 @@ class NewestVolumeTest {
 
         assertThat(VolumeScene.only(ValkeyAction.Failover.class, plan)).isEmpty();
         assertThat(VolumeScene.said(plan)).contains(said);
+    }
+
+    @Test
+    void aReplicaWithOlderDataStaysWhileTheNewerVolumeIsFull() {
+        replica.copied = false;
+        replica.linkUp = false;
+        world.kill(List.of(primary));
+        world.reread(primary, files -> files.freeBytes = 0);
+
+        Plan plan = world.stepAfter(60);
+
+        assertThat(VolumeScene.said(plan)).contains("because it is full");
+        assertThat(VolumeScene.deletedPods(plan)).doesNotContain(replica.name);
     }
 
     @Test

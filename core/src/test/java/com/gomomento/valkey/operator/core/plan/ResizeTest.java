@@ -339,11 +339,11 @@ class ResizeTest {
                 .anyMatch(mark ->
                         mark.name().equals(primary.name) && mark.annotations().containsKey(Markers.RESIZED_TO));
         new Aftermath(scene, Optional.empty()).of(plan);
-primary.sizing = sized(400);
-primary.usedBytes = 60 * MIB;
-Plan move = scene.plan();
-assertThat(actions(move, ValkeyAction.MoveSlots.class)).hasSize(1);
-assertThat(actions(move, ResizePod.class)).extracting(ResizePod::memory).doesNotContain("100Mi");
+        primary.sizing = sized(400);
+        primary.usedBytes = 60 * MIB;
+        Plan move = scene.plan();
+        assertThat(actions(move, ValkeyAction.MoveSlots.class)).hasSize(1);
+        assertThat(actions(move, ResizePod.class)).isEmpty();
     }
 
     /** The machines had no room, and the kubelet went on trying. By the time that it succeeds, nobody wants it any more. */

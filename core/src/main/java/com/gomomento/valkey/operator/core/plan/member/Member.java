@@ -301,7 +301,8 @@ public record Member(
      * True if the member answers as a replica and has a whole copy of its shard's data:
      *
      * <ol>
-     *   <li>It was in sync before. During a new sync, a replica keeps its old copy until the new one is complete, unless it says that it is empty.
+     *   <li>It was in sync before. During a new sync, a replica keeps its old copy until the new one is complete, unless it has none of its
+     *       primary's keys.
      *   <li>It led the shard and has not reached the new primary yet. Then its ValkeyNode says Active. If the member was to leave
      *       before that was written, its replication offset shows it.
      * </ol>

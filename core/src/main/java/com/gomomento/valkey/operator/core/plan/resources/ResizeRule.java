@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.SizeNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -138,7 +139,7 @@ public final class ResizeRule implements Rule.Repair {
             return;
         }
         MemberSize size = new MemberSize(member, pod, pod.sizing().get(), situation, draft);
-        if (copied && size.makeRoom(made, needed)) {
+        if ((copied && size.makeRoom(made, needed)) || beginsMigration(member, draft)) {
             return;
         }
         // A backup or a rewrite may be waiting for just this change.
@@ -148,7 +149,11 @@ public final class ResizeRule implements Rule.Repair {
             return;
         }
         if (changes && backedUp && isTooSmallForSnapshot(member, pod, situation)) {
-draft.waitUntil("the backup that reads " + member.name() + " is over"); } else if (changes) {
+            draft.because(
+                    Reason.Kind.PROGRESS,
+                    "a pod is resized",
+                    Optional.of("the backup that reads " + member.name() + " is over"));
+        } else if (changes) {
             size.change(InPlaceResize.wanted(pod, situation));
         } else if (!copied
                 && !situation.shardOf(member).isReplacing()
@@ -159,13 +164,23 @@ draft.waitUntil("the backup that reads " + member.name() + " is over"); } else i
         }
     }
 
-    /** True if the spec would take away memory that a running backup has counted on. */
-private static boolean isTooSmallForSnapshot(Member source, PodView pod, Situation situation) {
- long wanted = InPlaceResize.wanted(pod, situation).memoryBytes();
- return BackupSources.running(situation).isPresent() && wanted < pod.sizing().orElseThrow().asked().memoryBytes() && wanted < FullSyncMemory.neededForBackup(source, situation);
-}
+    /** True if this step begins an atomic migration from a member. RebalanceRule has counted on the size that its pod has now. */
+    private static boolean beginsMigration(Member source, Draft draft) {
+        return draft.actions().stream()
+                .anyMatch(action -> action instanceof MoveSlots move
+                        && move.method() == MoveSlots.Method.ATOMIC
+                        && move.node().equals(source.name()));
+    }
 
-/** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
+    /** True if the spec would take away memory that a running backup has counted on. */
+    private static boolean isTooSmallForSnapshot(Member source, PodView pod, Situation situation) {
+        long wanted = InPlaceResize.wanted(pod, situation).memoryBytes();
+        return BackupSources.mover(situation).isPresent()
+                && wanted < pod.sizing().orElseThrow().asked().memoryBytes()
+                && wanted < FullSyncMemory.neededForBackup(source, situation);
+    }
+
+    /** While the spec is in doubt, a server may keep the lower {@code maxmemory} of that spec. Only the pod's note tells that the operator has set it. */
     private static boolean awaitsItsMaxmemory(Member member, Situation situation) {
         return situation.basis() != Situation.Basis.DECLARED
                 && FullSyncMemory.noted(member.pod().orElseThrow()) > 0

@@ -202,12 +202,12 @@ public final class Draft {
         return advice;
     }
 
-    /** RebalanceRule notes that a move from this member begins or waits for memory. ResizeRule then lends it some, and takes none away. */
+    /** RebalanceRule notes that a move from this member waits for memory, and ResizeRule lends it some. */
     public void copiesFrom(Member source) {
         copySources.add(source.name());
     }
 
-    /** True if a rule copies from this member in this step, or as soon as it has the memory. */
+    /** True if a rule wants to copy from this member as soon as it has the memory. */
     public boolean isCopySource(Member member) {
         return copySources.contains(member.name());
     }

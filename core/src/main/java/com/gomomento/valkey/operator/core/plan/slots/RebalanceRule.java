@@ -238,9 +238,13 @@ public final class RebalanceRule implements Rule.Change {
                 method == Method.ATOMIC
                         ? new ValkeyAction.MoveSlots(source.name(), source.liveId(), target.asPeer(), slots, method)
                         : HarmfulMoves.move(source, target, slots, situation),
-                source, situation, busy, draft); return Optional.empty(); }
+                situation,
+                busy,
+                draft);
+        return Optional.empty();
+    }
 
- private static void begin(ValkeyAction.MoveSlots move, Member source, Situation situation, Set<NodeId> busy, Draft draft) {
+    private static void begin(ValkeyAction.MoveSlots move, Situation situation, Set<NodeId> busy, Draft draft) {
         Optional<Ledger.Refusal> refusal =
                 Optional.ofNullable(situation.ledger().refusals().get(move.key()));
         if (refusal.filter(last -> last.times() >= FailedMoves.NO_ACCIDENT).isPresent()) {
@@ -249,7 +253,7 @@ public final class RebalanceRule implements Rule.Change {
         // While a refused move waits for its next try, both ends may take part in others.
         if (refusal.filter(last -> last.definite() && last.retryAt().isAfter(situation.now()))
                 .isEmpty()) {
-            busy.addAll(List.of(move.nodeId(), move.target().nodeId())); if (move.method() == Method.ATOMIC) { draft.copiesFrom(source); }
+            busy.addAll(List.of(move.nodeId(), move.target().nodeId()));
         }
         draft.act(move);
     }

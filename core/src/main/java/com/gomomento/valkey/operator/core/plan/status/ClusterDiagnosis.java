@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
-import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -164,8 +164,10 @@ final class ClusterDiagnosis {
                         !member.lost() && member.pod().filter(PodView::ready).isPresent())
                 .count();
         // A server that has started from a volume answers before it counts as live.
-boolean anyAnswers = situation.members().values().stream().anyMatch(member -> member.live() || (!member.lost() && member.report() instanceof NodeReport.Reachable));
-if (!anyAnswers && ready > 0) {
+        boolean anyAnswers = situation.members().values().stream()
+                .anyMatch(
+                        member -> member.live() || (!member.lost() && member.report() instanceof NodeReport.Reachable));
+        if (!anyAnswers && ready > 0) {
             // No server is left to tell whether the servers or the network are the problem.
             draft.because(
                     Reason.Kind.UNSERVED,

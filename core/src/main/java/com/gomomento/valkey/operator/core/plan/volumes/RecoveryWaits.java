@@ -1,15 +1,16 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds what keeps a shard without a live copy from being decided, and tells users. */
 record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation, Draft draft) {
@@ -27,23 +28,27 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         boolean anyVolume =
                 outage.best().isPresent() || outage.candidates().stream().anyMatch(CandidateVolume::isOutOfReach);
         return anyVolume
-                && (forPodsToGo() || forAnAnswer() || forAVolume(promotions) || forRoom() || forAnotherValkey());
+                && (forPodsToGo(this::isInTheWay)
+                        || forAnAnswer()
+                        || forAVolume(promotions)
+                        || forRoom()
+                        || forAnotherValkey()
+                        || forPodsToGo(this::hasOlderData));
     }
 
-    private boolean forPodsToGo() {
-        List<Member> inTheWay =
-                outage.members().stream().filter(this::isInTheWay).toList();
+    private boolean forPodsToGo(Predicate<Member> mustGo) {
+        List<Member> inTheWay = outage.members().stream().filter(mustGo).toList();
         inTheWay.forEach(
                 member -> draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), 0)));
         return because(
                 inTheWay.stream().findFirst().map(member -> down() + "; removing pod " + member.name() + " first"));
     }
 
-    /** True if a pod must go before the start: a replica of the dead primary whose data is not needed, or a pod on a skipped volume. */
+    /** True if a pod must go before the start: a replica of the dead primary without a copy, or a pod on a skipped volume. */
     private boolean isInTheWay(Member member) {
         if (member.live()) {
             return member.follows()
-                    .filter(id -> situation.standing(id).isEmpty() && (!member.holdsCopy() || startsAheadOf(member, id)))
+                    .filter(id -> situation.standing(id).isEmpty() && !member.holdsCopy())
                     .isPresent();
         }
         Optional<Volume> volume = situation.cluster().volumes().of(member);
@@ -52,9 +57,21 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
                 && volume.filter(skipped::has).isPresent();
     }
 
-    /** True if the volume of a replica's primary, or of a later one, has been read and has all its data. The replica is then no longer needed. */
-private boolean startsAheadOf(Member replica, NodeId primary) {
-return outage.best().filter(CandidateVolume::isComplete).filter(best -> best.position().map(Position::id).equals(Optional.of(primary)) || Outage.volumesAheadOf(replica, situation).anyMatch(best.volume()::equals)).isPresent();
+    /** Such a replica goes last, because it takes over if the user skips a volume that can't start. */
+    private boolean hasOlderData(Member member) {
+        return member.live()
+                && member.follows()
+                        .filter(id -> situation.standing(id).isEmpty() && startsAheadOf(member, id))
+                        .isPresent();
+    }
+
+    /** True if the volume of a replica's primary, or of a later one, has been read and has all its data.  */
+    private boolean startsAheadOf(Member replica, NodeId primary) {
+        return outage.best()
+                .filter(CandidateVolume::isComplete)
+                .filter(best -> best.position().map(Position::id).equals(Optional.of(primary))
+                        || Outage.volumesAheadOf(replica, situation).anyMatch(best.volume()::equals))
+                .isPresent();
     }
 
     private boolean forAnAnswer() {

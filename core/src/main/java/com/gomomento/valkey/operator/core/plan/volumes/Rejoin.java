@@ -153,10 +153,17 @@ final class Rejoin {
     }
 
     /** Returns why a server lacks its users, in brackets. During an outage, the status has no room for that reason by itself. */
-private static String accessTrouble(Member member, Situation situation) {
-return situation.cluster().access().reasons().stream().filter(reason -> reason.kind() != Reason.Kind.PROGRESS).map(Reason::text).filter(text -> text.contains(member.name().value())).findFirst().map(text -> " (" + text + ")").orElse(""); }
+    private static String accessTrouble(Member member, Situation situation) {
+        return situation.cluster().access().reasons().stream()
+                .filter(reason -> reason.kind() != Reason.Kind.PROGRESS)
+                .map(Reason::text)
+                .filter(text -> text.contains(member.name().value()))
+                .findFirst()
+                .map(text -> " (" + text + ")")
+                .orElse("");
+    }
 
-private static void end(Member member, String why, Draft draft) {
+    private static void end(Member member, String why, Draft draft) {
         draft.because(Reason.Kind.PROGRESS, "removing pod " + member.name() + ", because " + why);
         draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), 0));
     }

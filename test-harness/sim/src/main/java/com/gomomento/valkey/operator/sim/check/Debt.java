@@ -34,6 +34,15 @@ final class Debt {
         return owners.isEmpty() ? Optional.empty() : Optional.of(owners.getLast());
     }
 
+    /** If the last owner ended without a volume, its shard has older data now. That hides a key which had moved to an open slot's target. */
+    void passTo(Roster.Instance next) {
+        if (owner().filter(last -> !last.exists() && last.disk().isEmpty()).isPresent()) {
+            atRisk = Math.max(atRisk, version);
+            cancel();
+        }
+        owners.add(next);
+    }
+
     void cancel() {
         version = 0;
         disk = Optional.empty();

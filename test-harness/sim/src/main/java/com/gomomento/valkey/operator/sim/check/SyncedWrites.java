@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *   <li>A replica with a copy becomes the primary. Replication is asynchronous, so only what that replica has on its disk is owed from
  *       then on. While its first file is unfinished, the old primary's volume still owes what the replica has in memory.
  *   <li>A primary that was outvoted behind a cut serves again, after the side of its successor was given up. It counts as such a replica.
- *   <li>The slot is served by a server without a volume, or the spec has no storage.
+ *   <li>The slot is served by a server without a volume, or was until that ended, or the spec has no storage.
  *   <li>The user skips or deletes the volume, or lets Kubernetes delete it with the cluster.
  *   <li>The user restores a backup into the running cluster.
  * </ol>
@@ -160,7 +160,8 @@ public final class SyncedWrites {
                 .filter(process -> process.exists()
                         && cluster.equals(namesByUid.get(process.clusterUid()))
                         && (!process.server().ownSlots().isEmpty()
-                                || !process.server().importing().isEmpty())) .filter(process -> !isElectedInVain(process))
+                                || !process.server().importing().isEmpty()))
+                .filter(process -> !isElectedInVain(process))
                 .toList();
         for (Roster.Instance primary : primaries) {
             primary.server()
@@ -208,17 +209,26 @@ public final class SyncedWrites {
     }
 
     /** True for a replica that was elected on a side which had been given up, after the operator had raised its primary's epoch. */
-private boolean isElectedInVain(Roster.Instance elected) {
- return !reigns.contains(elected.podUid()) && truth.isIsolated(elected) && truth.roster().all().stream().anyMatch(other -> other.sharesShardWith(elected)
-   && other.server().configEpoch() > elected.server().configEpoch() && other.server().ownSlots().intersects(elected.server().ownSlots()) && isOnGivenUpSide(elected, other));
-}
+    private boolean isElectedInVain(Roster.Instance elected) {
+        return !reigns.contains(elected.podUid())
+                && truth.isIsolated(elected)
+                && truth.roster().all().stream()
+                        .anyMatch(other -> other.sharesShardWith(elected)
+                                && other.server().configEpoch()
+                                        > elected.server().configEpoch()
+                                && other.server()
+                                        .ownSlots()
+                                        .intersects(elected.server().ownSlots())
+                                && isOnGivenUpSide(elected, other));
+    }
 
-/** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor does not serve. */
+    /** A primary that was replaced behind a cut is not the last primary of its new keys either, even if its successor does not serve. */
     private Debt firstWritten(String cluster, long name, Roster.Instance primary) {
         Debt debt = new Debt(cluster, name);
         if (truth.isIsolated(primary)) {
             truth.roster().all().stream()
-                    .filter(other -> other.clusterUid().equals(primary.clusterUid()) && other.server().configEpoch() > primary.server().configEpoch()
+                    .filter(other -> other.clusterUid().equals(primary.clusterUid())
+                            && other.server().configEpoch() > primary.server().configEpoch()
                             && other.server().ownSlots().contains(debt.slot()))
                     .max(Comparator.comparingLong(other -> other.server().configEpoch()))
                     .ifPresent(successor -> debt.owners.addAll(List.of(primary, successor)));
@@ -244,14 +254,14 @@ private boolean isElectedInVain(Roster.Instance elected) {
             if (isBack || debt.wasPromotedByHand(primary)) {
                 debt.succeed(primary);
             } else {
-                debt.owners.add(primary);
+                debt.passTo(primary);
             }
         });
         Optional<Roster.Instance> owner = debt.owner()
                 .filter(primaries::contains)
                 .filter(primary -> primary.server().ownSlots().contains(debt.slot()));
         owner.ifPresent(primary -> raise(debt, primary));
-        if (owner.flatMap(Roster.Instance::disk).isPresent()) {
+        if (owner.isPresent()) {
             primaries.stream()
                     .filter(primary -> primary.server().importing().contains(debt.slot()))
                     .forEach(primary -> raise(debt, primary));

@@ -128,10 +128,13 @@ public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyN
                 .filter(one -> claimants.stream().noneMatch(other -> hasMore(other, one)))
                 .toList();
         // A primary that was replaced behind a cut has no vote beside its successor's.
-long reached = votes(owners.stream().filter(owner -> owner.equals(process) || network.reaches(process.server(), owner.server())));
-return !owners.isEmpty() && 2 * reached <= votes(owners.stream()); }
+        long reached = votes(owners.stream()
+                .filter(owner -> owner.equals(process) || network.reaches(process.server(), owner.server())));
+        return !owners.isEmpty() && 2 * reached <= votes(owners.stream());
+    }
 
-private static long votes(Stream<Roster.Instance> owners) { return owners.map(owner -> ownSlots(owner.server())).distinct().count();
+    private static long votes(Stream<Roster.Instance> owners) {
+        return owners.map(owner -> ownSlots(owner.server())).distinct().count();
     }
 
     private static boolean hasMore(Roster.Instance process, Roster.Instance than) {

@@ -65,7 +65,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
                         .isPresent();
     }
 
-    /** True if the volume of a replica's primary, or of a later one, has been read and has all its data.  */
+    /** True if the volume of a replica's primary, or of a later one, has been read and has all its data. */
     private boolean startsAheadOf(Member replica, NodeId primary) {
         return outage.best()
                 .filter(CandidateVolume::isComplete)

@@ -112,6 +112,7 @@ public final class BackupPlanner {
 
     private static boolean changesServers(Action action) {
         return action instanceof ValkeyAction
+                || action instanceof ResizePod
                 || action instanceof KubernetesAction.CreateMember
                 || action instanceof KubernetesAction.DeletePod;
     }

@@ -20,7 +20,6 @@ import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** When a backup may begin, and what its mover is told. */
@@ -173,28 +172,44 @@ class BackupStartTest {
 
     @Test
     void aSourceShrinksOnlyAfterItsSnapshot() {
-        PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
-        for (SceneNode node : world.scene.nodes) {
-            node.annotations =
-                    Optional.of(new TreeMap<>(node.pod().orElseThrow().annotations()));
-            node.template =
-                    Optional.of(ServerConfig.template(world.scene.spec()).hex());
-            node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
-        }
+        makeResizable();
         world.add("one", Scene.NOW, BackupStatus.NEW);
         world.awaitMover();
         world.report(MoverReport.Stage.COPYING, "");
-        world.scene.resources = new Resources("1", "60Mi", 60 * MIB);
-        SceneNode source = busyReplica(50_000);
-        source.usedBytes = 40 * MIB;
-        source.maxBytes = ServerConfig.maxmemory(world.scene.spec());
-        source.annotations.orElseThrow().put(Markers.RESIZED_TO, Long.toString(60 * MIB));
-        ResizePod shrink = new ResizePod(source.pod().orElseThrow(), "1", "60Mi");
+        ResizePod shrink = askForLessMemory();
 
         assertThat(Plans.actions(world.step(), ResizePod.class)).doesNotContain(shrink);
 
         world.report(MoverReport.Stage.FAILED, "the store is down");
         assertThat(Plans.actions(world.step(), ResizePod.class)).contains(shrink);
+    }
+
+    @Test
+    void noBackupStartsInTheStepThatShrinksItsSource() {
+        makeResizable();
+        ResizePod shrink = askForLessMemory();
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+
+        assertThat(Plans.actions(world.step(), ResizePod.class)).contains(shrink);
+        assertThat(world.status("one").message()).isEqualTo("the backup starts once the change of the cluster is over");
+    }
+
+    private void makeResizable() {
+        PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
+        for (SceneNode node : world.scene.nodes) {
+            node.keepPresentSpec();
+            node.sizing = Optional.of(new PodView.Sizing(limits, limits, Optional.empty()));
+        }
+    }
+
+    /** Returns the resize that the source of a backup is then ready for. */
+    private ResizePod askForLessMemory() {
+        world.scene.resources = new Resources("1", "60Mi", 60 * MIB);
+        SceneNode source = busyReplica(50_000);
+        source.usedBytes = 40 * MIB;
+        source.maxBytes = ServerConfig.maxmemory(world.scene.spec());
+        source.annotations.orElseThrow().put(Markers.RESIZED_TO, Long.toString(60 * MIB));
+        return new ResizePod(source.pod().orElseThrow(), "1", "60Mi");
     }
 
     @Test

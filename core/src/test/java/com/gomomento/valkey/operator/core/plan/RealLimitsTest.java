@@ -37,9 +37,7 @@ class RealLimitsTest {
         for (SceneNode node : scene.nodes) {
             long maxmemory = ServerConfig.maxmemory(scene.spec());
             node.maxBytes = maxmemory == Long.MAX_VALUE ? 0 : maxmemory;
-            node.annotations =
-                    Optional.of(new TreeMap<>(node.pod().orElseThrow().annotations()));
-            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+            node.keepPresentSpec();
         }
     }
 

@@ -35,9 +35,7 @@ class ResizeTest {
     void makePods() {
         for (SceneNode node : scene.nodes) {
             node.maxBytes = ServerConfig.maxmemory(scene.spec());
-            node.annotations =
-                    Optional.of(new TreeMap<>(node.pod().orElseThrow().annotations()));
-            node.template = Optional.of(ServerConfig.template(scene.spec()).hex());
+            node.keepPresentSpec();
             node.sizing = sized(100);
         }
     }
@@ -323,6 +321,22 @@ class ResizeTest {
     /** Moving slots forks, too. */
     @Test
     void aFullPrimaryGetsMemoryBeforeItsSlotsMove() {
+        growForAMove();
+
+        assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).hasSize(1);
+    }
+
+    @Test
+    void aSourceKeepsItsMemoryInTheStepThatBeginsItsMove() {
+        growForAMove();
+        primary.usedBytes = 60 * MIB;
+
+        Plan move = scene.plan();
+        assertThat(actions(move, ValkeyAction.MoveSlots.class)).hasSize(1);
+        assertThat(actions(move, ResizePod.class)).isEmpty();
+    }
+
+    private void growForAMove() {
         primary.usedBytes = 95 * MIB;
         primary.commands = 50_000;
         scene.shards = 2;
@@ -340,10 +354,6 @@ class ResizeTest {
                         mark.name().equals(primary.name) && mark.annotations().containsKey(Markers.RESIZED_TO));
         new Aftermath(scene, Optional.empty()).of(plan);
         primary.sizing = sized(400);
-        primary.usedBytes = 60 * MIB;
-        Plan move = scene.plan();
-        assertThat(actions(move, ValkeyAction.MoveSlots.class)).hasSize(1);
-        assertThat(actions(move, ResizePod.class)).isEmpty();
     }
 
     /** The machines had no room, and the kubelet went on trying. By the time that it succeeds, nobody wants it any more. */

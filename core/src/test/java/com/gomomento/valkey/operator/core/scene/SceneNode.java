@@ -37,6 +37,8 @@ import java.util.TreeMap;
 /** One member of a {@link Scene}. Its fields are bent by tests before they plan. */
 public final class SceneNode {
 
+    private static final int BYTES_A_COMMAND = 3500;
+
     public final int shard;
     public final int ordinal;
     public final NodeName name;
@@ -66,8 +68,6 @@ public final class SceneNode {
     public Optional<Instant> unreadySince = Optional.empty();
     public boolean terminating;
     /** By when it is to have ended, if it is {@link #terminating}. */
-    private static final int BYTES_A_COMMAND = 3500;
-
     public Instant deadline = Scene.NOW.plusSeconds(30);
 
     public String machine;
@@ -181,6 +181,12 @@ public final class SceneNode {
         return scene.nodes.stream()
                 .filter(other -> other.shard == shard && other.ordinal == ordinal)
                 .count();
+    }
+
+    /** Its pod stays as the present spec makes it, when the spec changes. */
+    public void keepPresentSpec() {
+        annotations = Optional.of(new TreeMap<>(annotations()));
+        template = Optional.of(ServerConfig.template(scene.spec()).hex());
     }
 
     /** Ended by itself. */

@@ -23,29 +23,17 @@ final class ForeignKeys {
 
     private ForeignKeys() {}
 
-    /** Returns the report, in which a replica counts as emptied if none of its keys belongs to its primary. Most servers are asked nothing. */
-    static Reachable discount(Reachable server, Connections connections, Target target) throws NoAnswer {
+    /** Returns the link of a replica, which counts as emptied if none of its keys belongs to its primary. Most servers are asked nothing. */
+    static Optional<ReplicaLink> discount(Reachable server, Connections connections, Target target) throws NoAnswer {
         ReplicaLink link = server.replication().orElse(null);
         if (link == null
                 || link.up()
                 || link.emptied()
                 || server.offset().bytes() != ReportReader.NO_PLACE
                 || !countsNoKey(connections.ask(target, FULLEST_SLOT).getFirst())) {
-            return server;
+            return server.replication();
         }
-        return new Reachable(
-                server.id(),
-                server.version(),
-                server.role(),
-                Optional.of(new ReplicaLink(false, link.syncing(), link.downSeconds(), link.primaryHost(), true)),
-                server.offset(),
-                server.clusterOk(),
-                server.currentEpoch(),
-                server.view(),
-                server.migrations(),
-                server.memory(),
-                server.directives(),
-                server.load());
+        return Optional.of(new ReplicaLink(false, link.syncing(), link.downSeconds(), link.primaryHost(), true));
     }
 
     /** Without a clear answer, the keys count as a copy. They may be the last one. */

@@ -84,7 +84,7 @@ public final class ServerObserver {
             NodeReport report = ReportReader.read(ask(target), budget.known());
             pauses.remove(address);
             return report instanceof Reachable server
-                    ? budget.admit(trimmed(ForeignKeys.discount(server, connections, target)))
+                    ? budget.admit(trimmed(server, ForeignKeys.discount(server, connections, target)))
                     : report;
         } catch (NoAnswer e) {
             if (e.oversized().isPresent()) {
@@ -153,7 +153,7 @@ public final class ServerObserver {
         return value.length() > LONGEST_DIRECTIVE ? TOO_LONG : value;
     }
 
-    private static Reachable trimmed(Reachable server) {
+    private static Reachable trimmed(Reachable server, Optional<NodeReport.ReplicaLink> link) {
         SortedMap<String, String> directives = new TreeMap<>(server.directives());
         directives.replaceAll((_, value) -> kept(value));
         List<SlotMigration> all = server.migrations();
@@ -161,7 +161,7 @@ public final class ServerObserver {
                 server.id(),
                 server.version(),
                 server.role(),
-                server.replication(),
+                link,
                 server.offset(),
                 server.clusterOk(),
                 server.currentEpoch(),

@@ -128,7 +128,7 @@ final class CrashFailover implements FailoverPort.HangUp {
     private void order(ValkeyAction.Failover failover) {
         orderedAt = context.now();
         // Any other result shows at the next check.
-        if (ActionJournal.wasIssued(port.elect(context.target(failover.node()), failover))) {
+        if (port.elect(context.target(failover.node()), failover).perhapsApplied()) {
             context.journal()
                     .record(ActionJournal.ofFailover(
                             context.key(), failover, "primary has ended, issued FAILOVER FORCE on replica"));

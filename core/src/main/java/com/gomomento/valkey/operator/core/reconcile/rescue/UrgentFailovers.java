@@ -143,7 +143,7 @@ public final class UrgentFailovers {
     }
 
     private void note(ValkeyAction.Failover failover, ActionResult result, String why) {
-        if (ActionJournal.wasIssued(result)) {
+        if (result.perhapsApplied()) {
             context.journal().record(ActionJournal.ofFailover(context.key(), failover, why));
             given.put(failover.key(), context.now().plus(ELECTION));
             FailoverEvents.noteIfPlanned(failover, given, context.now());

@@ -238,14 +238,9 @@ public final class ActionJournal {
     }
 
     /**
-     * True if a failover with this result gets its line. A replica syncs its new role to disk before it answers, so the answer may come too
-     * late. Users alert on these lines, and must not miss a failover for that reason.
+     * Returns the line for a failover that has a reason of its own. It is also due if the failover was only perhaps applied: a replica syncs
+     * its new role to disk before it answers, so the answer may come too late, and users alert on these lines.
      */
-    public static boolean wasIssued(ActionResult result) {
-        return result.perhapsApplied();
-    }
-
-    /** Returns the line for a failover that has a reason of its own. */
     public static Journal.Entry ofFailover(ClusterKey key, ValkeyAction.Failover failover, String message) {
         return of(key, FAILOVER, message, "node", failover.node(), "primary_id", failover.primary());
     }

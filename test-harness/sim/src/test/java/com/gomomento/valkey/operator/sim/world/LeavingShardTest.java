@@ -61,7 +61,6 @@ class LeavingShardTest {
     }
 
     private static Scenario scaleIn(String version) {
-
         return new Scenario(
                 1,
                 2,

@@ -38,6 +38,7 @@ import com.gomomento.valkey.operator.core.plan.pods.UnreachableMemberRule;
 import com.gomomento.valkey.operator.core.plan.primaries.FenceRule;
 import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
 import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
+import com.gomomento.valkey.operator.core.plan.primaries.RejoinDelayRule;
 import com.gomomento.valkey.operator.core.plan.primaries.SpreadRule;
 import com.gomomento.valkey.operator.core.plan.primaries.TakeoverRule;
 import com.gomomento.valkey.operator.core.plan.resources.MaxmemoryRule;
@@ -111,6 +112,7 @@ public final class Planner {
                     "Failed primaries",
                     new FenceRule(),
                     new TakeoverRule(),
+                    new RejoinDelayRule(),
                     new SkippedPrimaryRule(),
                     new LostShardRule()),
             // A server gets slots only once its maxmemory is safe.

@@ -294,6 +294,7 @@ class ReconcileLoopTest extends StepFixture {
                         password,
                         new TreeSet<>(List.of(
                                 "client-output-buffer-limit",
+                                "cluster-node-timeout",
                                 "cluster-preferred-endpoint-type",
                                 "oom-score-adj",
                                 "oom-score-adj-values",

@@ -86,8 +86,18 @@ class FailureIT {
         Canaries canaries = cluster.writeCanaries();
 
         Pod hanging = cluster.member(0, true);
-        scenario.faults().freeze(hanging);
-        checks.replaced(hanging, HEALING);
+        try (RespConnection heir =
+                RespConnection.open(cluster.member(0, false).getStatus().getPodIP(), Duration.ofSeconds(10))) {
+            // An operator that ends while it shortens the rejoin delay leaves this value.
+            heir.call("CONFIG", "SET", "cluster-node-timeout", "499").text();
+            scenario.faults().freeze(hanging);
+            checks.replaced(hanging, HEALING);
+            assertThat(heir.call("CONFIG", "GET", "cluster-node-timeout")
+                            .items()
+                            .getLast()
+                            .text())
+                    .isEqualTo("5000");
+        }
         canaries.assertAll();
         assertThat(scenario.operatorLines())
                 .anyMatch(line -> line.says("primary seems to hang, filling its backlog so that its kubelet can tell"));

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
-import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -21,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Gap: an unplanned full sync, such as after a replica was cut off, could get a server OOM-killed.
@@ -78,11 +76,7 @@ public final class SafeCopiesRule implements Rule.Repair {
         wanted.entrySet()
                 .removeIf(entry ->
                         !told.containsKey(entry.getKey()) || entry.getValue().equals(told.get(entry.getKey())));
-        Stream.concat(
-                        situation.inputs().directives().notedNames(pod).stream(),
-                        situation.spec().server().directives().keySet().stream())
-                .map(Directive::nameOf)
-                .forEach(wanted.keySet()::remove);
+        wanted.keySet().removeAll(situation.usersDirectives(pod));
         return wanted;
     }
 

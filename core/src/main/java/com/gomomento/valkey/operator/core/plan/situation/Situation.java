@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -11,6 +12,7 @@ import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.AccessFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -202,6 +205,13 @@ public record Situation(
             return Optional.of(QUORUM);
         }
         return slotsMove() && !StalledMoves.awaitUpgrade(this) ? Optional.of(NO_MOVES) : Optional.empty();
+    }
+
+    /** Returns the names of the directives that the user has set, in the spec or on this pod. The operator leaves them alone. */
+    public Set<String> usersDirectives(PodView pod) {
+        return Stream.concat(inputs.directives().notedNames(pod).stream(), spec.server().directives().keySet().stream())
+                .map(Directive::nameOf)
+                .collect(Collectors.toSet());
     }
 
     /** True if slots are moving: a migration is active, or slots are open. */

@@ -86,6 +86,9 @@ public final class ViewAgreement {
         if (!answer.clusterOk()) {
             return Optional.of(teller.name() + " does not serve yet: it reports cluster_state:fail");
         }
+        if (RejoinDelay.SHORT.isOf(teller)) {
+            return Optional.of(teller.name() + " does not have its usual cluster-node-timeout yet");
+        }
         if (answer.role() == Role.REPLICA && !teller.inSync()) {
             return Optional.of("replica " + teller.name() + " is not in sync with its primary yet");
         }

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +150,11 @@ public final class OpenSlotsRule implements Rule.Repair {
                     Reason.Kind.PROGRESS,
                     slots.size() + " open slots wait on " + source.name() + " until " + target.name()
                             + " serves clients");
+            return;
+        }
+        Optional<String> obstacle = RejoinDelay.obstacle(source, target);
+        if (obstacle.isPresent()) {
+            draft.waitUntil(obstacle.get());
             return;
         }
         draft.because(

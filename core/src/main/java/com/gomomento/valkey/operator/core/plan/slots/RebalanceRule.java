@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.FullSyncMemory;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.MoverWaits;
+import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.SlotHolder;
@@ -294,7 +295,8 @@ public final class RebalanceRule implements Rule.Change {
         return Stream.of(source, target)
                 .filter(end -> !ready(end, situation))
                 .findFirst()
-                .map(end -> "all pods agree on the slots of " + end.name());
+                .map(end -> "all pods agree on the slots of " + end.name())
+                .or(() -> RejoinDelay.obstacle(source, target));
     }
 
     /**

@@ -24,6 +24,7 @@ final class Configuration {
     private static final String MAXMEMORY = "maxmemory";
     private static final String COPY_DELAY = "repl-diskless-sync-delay";
     private static final String POLICY = "maxmemory-policy";
+    static final String NODE_TIMEOUT = "cluster-node-timeout";
     static final String HOSTNAME = "cluster-announce-hostname";
 
     /** Directives that can be changed at run time, and the values that they accept. */
@@ -31,7 +32,7 @@ final class Configuration {
             Map.entry(VolumeDirectives.FSYNC, Pattern.compile("always|everysec|no")),
             Map.entry(VolumeDirectives.REWRITE_FROM, Pattern.compile("\\d{1,18}")),
             Map.entry("maxclients", Pattern.compile("\\d{1,9}")),
-            Map.entry("cluster-node-timeout", Pattern.compile("\\d{1,9}")),
+            Map.entry(NODE_TIMEOUT, Pattern.compile("\\d{1,9}")),
             Map.entry(MAXMEMORY, Pattern.compile("\\d{1,18}")),
             Map.entry(POLICY, Pattern.compile("noeviction|(allkeys|volatile)-[a-z]+")),
             Map.entry("client-output-buffer-limit", Pattern.compile("(\\w+ \\d+ \\d+ \\d+ ?)+")),

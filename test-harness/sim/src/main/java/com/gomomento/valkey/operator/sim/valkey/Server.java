@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class Server extends AdministeredServer {
 
     private final ValkeyNetwork network;
-    private final long nodeTimeoutMillis;
+    private long nodeTimeoutMillis;
 
     private final Table table;
     private final Dataset data = new Dataset();
@@ -123,6 +123,11 @@ public final class Server extends AdministeredServer {
     @Override
     public Reply configSet(SortedMap<String, String> changes) {
         Reply reply = super.configSet(changes);
+        String timeout = changes.get(Configuration.NODE_TIMEOUT);
+        if (reply.done() && timeout != null) {
+            nodeTimeoutMillis = Long.parseLong(timeout);
+            changed();
+        }
         if (reply.done() && changes.containsKey(Configuration.HOSTNAME)) {
             table.self.hostname = directives().getOrDefault(Configuration.HOSTNAME, "");
             changed();

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeLossesTest {
     private static final long FAULT_AT = 30_000;
     private static final long OVER_AT = 55_000;
+    private static final long SERVED_AFTER_HANG = 13_000;
 
     /** A world of this seed has {@code onNodeLoss: WaitForKubernetes}. */
     private static final long PATIENT = 10;
@@ -179,6 +180,23 @@ class NodeLossesTest {
         assertThat(promotion(1, shards, stage -> stage.world().network().freeze(stage.server(stage.primary())))
                         .orElseThrow())
                 .isBetween(6_000L, 11_000L);
+    }
+
+    /** Valkey by itself would refuse clients for 5 s after such a late takeover. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theSuccessorOfAHungPrimaryServesSoon(int shards) {
+        assertThat(promotion(1, shards, stage -> {
+                            stage.world().network().freeze(stage.server(stage.primary()));
+                            stage.until(
+                                    SERVED_AFTER_HANG,
+                                    () -> assertThat(stage.server(stage.replica())
+                                                    .serves()
+                                                    .isEmpty())
+                                            .isFalse());
+                        })
+                        .orElseThrow())
+                .isGreaterThan(SERVED_AFTER_HANG - 5_000);
     }
 
     @ParameterizedTest

@@ -50,6 +50,17 @@ class StrayVolumesTest {
     }
 
     @Test
+    void aVolumeWithoutSlotsDoesNotMakeItsShardLookDrained() {
+        world.kill(scene.nodes);
+        world.reread(replica, files -> files.stoodAt(Role.PRIMARY, 9, SlotSet.EMPTY));
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).contains(volumeOf(primary)).doesNotContain(volumeOf(replica));
+        assertThat(plan.status().loss()).isEmpty();
+    }
+
+    @Test
     void aVolumeThatHasCopiedAnotherShardDoesNotStartWhileTheShardsOwnIsOutOfReach() {
         replica.follows = Optional.of(scene.node(2, 0));
         world.kill(scene.nodes);

@@ -52,7 +52,7 @@ final class Rejoin {
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         String words = "starting shard " + outage.shard().index() + " from volume " + start.volume() + " in pod "
                 + member.name();
-        if (!member.recorded()) {
+        if (!member.recorded() && situation.podsCanStart()) {
             // MembershipRule leaves a shard alone while it recovers.
             draft.act(NewMembers.create(
                             situation,

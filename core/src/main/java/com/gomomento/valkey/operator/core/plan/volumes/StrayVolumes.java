@@ -20,6 +20,7 @@ final class StrayVolumes {
     static List<CandidateVolume> without(List<CandidateVolume> candidates, Situation situation) {
         List<CandidateVolume> own = candidates.stream()
                 .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
+                .filter(candidate -> !hasLeftItsSlots(candidate, candidates, situation))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
     }
@@ -55,12 +56,37 @@ final class StrayVolumes {
                                 && !mate.slots().intersects(candidate.slots()));
     }
 
-    /** True if a volume of another shard had the same primary as this one, or other shards have had all its slots since. */
-    private static boolean belongsToOthers(CandidateVolume candidate, Situation situation) {
-        List<CandidateVolume> others = situation.cluster().volumes().own().stream()
+    /**
+     * True if a volume's server ended as a primary without slots, while another primary's volume of its shard has slots that no other
+     * shard has got. A stray can end so if the primary that it follows is replaced. Its epoch would make the shard look drained.
+     */
+    private static boolean hasLeftItsSlots(
+            CandidateVolume candidate, List<CandidateVolume> mates, Situation situation) {
+        if (!candidate.led()
+                || candidate.nodes().isEmpty()
+                || !candidate.slots().isEmpty()
+                || !candidate.openSlots().isEmpty()) {
+            return false;
+        }
+        SlotSet elsewhere = SlotSet.union(ofOtherShards(candidate, situation).stream()
+                .map(CandidateVolume::slots)
+                .toList());
+        return mates.stream()
+                .anyMatch(mate -> mate.isOfPrimary()
+                        && isAbandoned(mate.slots(), situation)
+                        && !mate.slots().intersects(elsewhere));
+    }
+
+    private static List<CandidateVolume> ofOtherShards(CandidateVolume candidate, Situation situation) {
+        return situation.cluster().volumes().own().stream()
                 .filter(volume -> !volume.shard().equals(candidate.volume().shard()))
                 .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();
+    }
+
+    /** True if a volume of another shard had the same primary as this one, or other shards have had all its slots since. */
+    private static boolean belongsToOthers(CandidateVolume candidate, Situation situation) {
+        List<CandidateVolume> others = ofOtherShards(candidate, situation);
         SlotSet later = SlotSet.union(others.stream()
                 .filter(other -> other.epoch() > candidate.epoch())
                 .map(CandidateVolume::slots)

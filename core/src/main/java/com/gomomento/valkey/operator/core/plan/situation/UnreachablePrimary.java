@@ -183,6 +183,13 @@ public final class UnreachablePrimary {
         return replica.holdsCopy()
                 && replica.answer()
                         .flatMap(Reachable::replication)
+                        // After a standalone failover, a replica may still wait for the earlier primary, and lack all
+                        // writes since.
+                        .filter(link -> !situation.spec().isStandalone()
+                                || primary.pod()
+                                        .flatMap(PodView::ip)
+                                        .map(link.primaryHost()::equals)
+                                        .orElse(true))
                         .filter(link -> link.up()
                                 || ServerConfig.standsForElection(
                                         situation.spec().resolved(),

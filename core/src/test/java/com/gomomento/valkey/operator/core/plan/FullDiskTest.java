@@ -142,9 +142,7 @@ class FullDiskTest {
 
     private void addShard() {
         scene.shards = 2;
-        SceneNode lead = scene.add(1, 0);
-        lead.met = true;
-        lead.joined = true;
+        SceneNode lead = scene.addEmptyShard(1);
         world.giveVolume(lead);
         world.giveVolume(scene.add(1, 1).joinedUnder(lead));
     }

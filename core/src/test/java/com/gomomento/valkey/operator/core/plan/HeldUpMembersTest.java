@@ -123,10 +123,7 @@ class HeldUpMembersTest {
     }
 
     private static SceneNode newLead(Scene scene) {
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
-        return lead;
+        return scene.addEmptyShard(3);
     }
 
     /** No machine has room, so that Kubernetes drops the pod in the moment in which it is deleted. */

@@ -242,9 +242,7 @@ class HeldUpMovesTest {
     void aCacheThatEvictsWhatExpiresIsScaledOutToo() {
         Scene scene = Scene.active(3, 0);
         scene.shards = 4;
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
+        scene.addEmptyShard(3);
         scene.directives.put("maxmemory-policy", "volatile-lru");
         scene.nodes.forEach(node -> {
             node.usedBytes = 1000;

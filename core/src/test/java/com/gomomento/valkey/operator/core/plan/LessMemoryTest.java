@@ -100,9 +100,7 @@ class LessMemoryTest {
     void aLostNodeOfANewShardIsMadeAsSmallAsWished() {
         Scene scene = lessMemory(0);
         scene.shards = 4;
-        SceneNode lost = scene.add(3, 0);
-        lost.met = true;
-        lost.joined = true;
+        SceneNode lost = scene.addEmptyShard(3);
         madeWith(scene, lost, 100);
         scene.planAndRemember();
         lost.vanished();
@@ -161,9 +159,7 @@ class LessMemoryTest {
             madeWith(scene, node, 200);
             node.usedBytes = 145 * MIB;
         });
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
+        SceneNode lead = scene.addEmptyShard(3);
         madeWith(scene, lead, 100);
         assertThat(comesTo(scene, MoveSlots.class::isInstance)).isFalse();
     }

@@ -143,9 +143,7 @@ class ProgressMessageTest {
 
     private SceneNode newShard() {
         scene.shards = 4;
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
+        SceneNode lead = scene.addEmptyShard(3);
         scene.add(3, 1).joinedUnder(lead);
         return lead;
     }

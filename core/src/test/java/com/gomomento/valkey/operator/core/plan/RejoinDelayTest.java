@@ -1,12 +1,13 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import static com.gomomento.valkey.operator.core.plan.Plans.actions;
+import static com.gomomento.valkey.operator.core.plan.Plans.comesTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
 import com.gomomento.valkey.operator.core.scene.Scene;
-import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,14 +102,24 @@ class RejoinDelayTest {
         assertThat(timeouts(scene)).isEmpty();
     }
 
+    @Test
+    void openSlotsMoveOnOnlyWithTheUsualTimeOut() {
+        Scene scene = Scene.active(2, 0);
+        Plans.open(scene.node(0, 0), new OpenSlot(5, true, scene.node(1, 0).id));
+        Plans.open(scene.node(1, 0), new OpenSlot(5, false, scene.node(0, 0).id));
+        scene.node(1, 0).tells.put(TIMEOUT, "499");
+        assertThat(comesTo(scene, MoveSlots.class::isInstance)).isFalse();
+
+        scene.node(1, 0).tells.put(TIMEOUT, "5000");
+        assertThat(comesTo(scene, MoveSlots.class::isInstance)).isTrue();
+    }
+
     /** A move judges the size of each key by the time-out. */
     @Test
     void slotsMoveOnlyWithTheUsualTimeOut() {
         Scene scene = Scene.active(1, 0);
         scene.shards = 2;
-        SceneNode fresh = scene.add(1, 0);
-        fresh.met = true;
-        fresh.joined = true;
+        scene.addEmptyShard(1);
         scene.node(0, 0).tells.put(TIMEOUT, "499");
         scene.planAndRemember();
         assertThat(actions(scene.plan(), MoveSlots.class)).isEmpty();

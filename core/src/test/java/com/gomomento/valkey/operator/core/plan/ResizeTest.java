@@ -340,9 +340,7 @@ class ResizeTest {
         primary.usedBytes = 95 * MIB;
         primary.commands = 50_000;
         scene.shards = 2;
-        SceneNode fresh = scene.add(1, 0);
-        fresh.met = true;
-        fresh.joined = true;
+        SceneNode fresh = scene.addEmptyShard(1);
         fresh.maxBytes = 300 * MIB;
         SceneNode mate = scene.add(1, 1).joinedUnder(fresh);
         mate.maxBytes = 300 * MIB;

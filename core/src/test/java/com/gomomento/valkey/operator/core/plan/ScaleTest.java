@@ -24,9 +24,7 @@ class ScaleTest {
         Scene scene = Scene.active(from, 1);
         scene.shards = to;
         for (int shard = from; shard < to; shard++) {
-            SceneNode lead = scene.add(shard, 0);
-            lead.met = true;
-            lead.joined = true;
+            SceneNode lead = scene.addEmptyShard(shard);
             scene.add(shard, 1).joinedUnder(lead);
         }
         return scene;
@@ -82,9 +80,7 @@ class ScaleTest {
     void aNewShardWithoutReplicasGetsNoSlotBeforeItsPodIsReady() {
         Scene scene = Scene.active(3, 0);
         scene.shards = 4;
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
+        SceneNode lead = scene.addEmptyShard(3);
         assertThat(actions(scene.plan(), ValkeyAction.MoveSlots.class)).isNotEmpty();
 
         lead.ready = false;

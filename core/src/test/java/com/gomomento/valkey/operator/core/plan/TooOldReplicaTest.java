@@ -82,10 +82,7 @@ class TooOldReplicaTest {
     /** Asks for a second shard, and returns its primary, which has no slots yet. */
     private static SceneNode newShard(Scene scene) {
         scene.shards = 2;
-        SceneNode lead = scene.add(1, 0);
-        lead.met = true;
-        lead.joined = true;
-        return lead;
+        return scene.addEmptyShard(1);
     }
 
     private static SceneNode tooOld(SceneNode node, SceneNode primary) {

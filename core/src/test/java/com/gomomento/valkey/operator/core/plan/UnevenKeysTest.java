@@ -36,9 +36,7 @@ class UnevenKeysTest {
         Scene scene = large(from, 0);
         scene.shards = to;
         for (int shard = from; shard < to; shard++) {
-            SceneNode lead = scene.add(shard, 0);
-            lead.met = true;
-            lead.joined = true;
+            scene.addEmptyShard(shard);
         }
         survey(scene);
         return scene;

@@ -46,9 +46,7 @@ class UnreachedPodTest {
     void aNewShardIsFilledWithoutAReplicaThatNobodyReaches() {
         Scene scene = Scene.active(3, 1);
         scene.shards = 4;
-        SceneNode lead = scene.add(3, 0);
-        lead.met = true;
-        lead.joined = true;
+        scene.addEmptyShard(3);
         SceneNode mute = scene.add(3, 1);
         mute.noted = false;
         mute.answers = false;

@@ -166,6 +166,14 @@ public final class Scene {
         return node;
     }
 
+    /** Adds a primary that has joined the cluster, and has no slots yet. */
+    public SceneNode addEmptyShard(int shard) {
+        SceneNode node = add(shard, 0);
+        node.met = true;
+        node.joined = true;
+        return node;
+    }
+
     /** Nodes that believe the same are given the same object, as adapters do. */
     public Beliefs beliefs(Beliefs beliefs) {
         return shared.computeIfAbsent(beliefs, same -> same);

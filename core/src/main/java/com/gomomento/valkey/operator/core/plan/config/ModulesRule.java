@@ -104,9 +104,7 @@ public final class ModulesRule implements Rule.Repair {
     private static void setStrictness(Member member, Shard shard, Situation situation, Draft draft) {
         String told = member.answer().orElseThrow().directives().get(ServerConfig.ON_FAILED_COMMAND);
         PodView pod = member.pod().orElseThrow();
-        if (told == null
-                || situation.inputs().directives().notedNames(pod).contains(ServerConfig.ON_FAILED_COMMAND)
-                || situation.spec().server().directives().containsKey(ServerConfig.ON_FAILED_COMMAND)) {
+        if (told == null || situation.usersDirectives(pod).contains(ServerConfig.ON_FAILED_COMMAND)) {
             return;
         }
         boolean lacks = shard.live().stream()

@@ -159,10 +159,13 @@ record Outage(
         return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skipped.has(volume));
     }
 
+    static Optional<NodeId> deadPrimaryOf(Member replica, Situation situation) {
+        return replica.follows().filter(id -> situation.standing(id).isEmpty());
+    }
+
     /** Returns the complete volumes with writes that a dead primary's replica has never copied. */
     static Stream<Volume> volumesAheadOf(Member replica, Situation situation) {
-        Optional<NodeId> dead =
-                replica.follows().filter(id -> situation.standing(id).isEmpty());
+        Optional<NodeId> dead = deadPrimaryOf(replica, situation);
         if (dead.isEmpty()) {
             return Stream.empty();
         }

@@ -47,7 +47,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     /** True if a pod must go before the start: a replica of the dead primary without a copy, or a pod on a skipped volume. */
     private boolean isInTheWay(Member member) {
         if (member.live()) {
-            return deadPrimaryOf(member).isPresent() && !member.holdsCopy();
+            return Outage.deadPrimaryOf(member, situation).isPresent() && !member.holdsCopy();
         }
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         return !member.ended()
@@ -58,11 +58,9 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     /** Such a replica goes last, because it takes over if the user skips a volume that can't start. */
     private boolean hasOlderData(Member member) {
         return member.live()
-                && deadPrimaryOf(member).filter(id -> startsAheadOf(member, id)).isPresent();
-    }
-
-    private Optional<NodeId> deadPrimaryOf(Member replica) {
-        return replica.follows().filter(id -> situation.standing(id).isEmpty());
+                && Outage.deadPrimaryOf(member, situation)
+                        .filter(id -> startsAheadOf(member, id))
+                        .isPresent();
     }
 
     /** True if the volume of a replica's primary, or of a later one, has been read and has all its data. */

@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.ConfigEpoch;
 import com.gomomento.valkey.operator.core.model.Role;
@@ -325,6 +326,25 @@ class RecoveryTest {
     /** Clients can write as soon as there are slots. */
     @Test
     void aClusterThatWasNeverActiveReportsTheLossOfASkippedShard() {
+        Plan plan = skippedBeforeItWasActive().stepAfter(60);
+
+        assertThat(only(ValkeyAction.ClaimSlots.class, plan)).hasSize(1);
+        assertThat(plan.status().loss()).isPresent();
+    }
+
+    @Test
+    void itsSlotsGetNoOwnerThatIsOpenToClientsIfTheyAreToBeRefilled() {
+        VolumeScene single = skippedBeforeItWasActive();
+        single.onShardLoss(BackupSpec.OnShardLoss.RESTORE);
+
+        Plan plan = single.step();
+
+        assertThat(only(ValkeyAction.ClaimSlots.class, plan)).isEmpty();
+        assertThat(plan.status().unfinishedFill().orElseThrow().closes(Scene.shard(0)))
+                .isTrue();
+    }
+
+    private static VolumeScene skippedBeforeItWasActive() {
         VolumeScene single = new VolumeScene(1, 0);
         SceneNode lost = single.scene.node(0, 0);
         single.scene.published = Optional.of(ClusterState.CREATING);
@@ -333,11 +353,7 @@ class RecoveryTest {
         single.skip(lost);
         single.giveVolume(single.scene.add(0, 0));
         single.scene.nodes.remove(lost);
-
-        Plan plan = single.stepAfter(60);
-
-        assertThat(only(ValkeyAction.ClaimSlots.class, plan)).hasSize(1);
-        assertThat(plan.status().loss()).isPresent();
+        return single;
     }
 
     @Test

@@ -72,12 +72,7 @@ class VolumeReadingTest {
         assertThat(said(world.step()))
                 .contains("to get that of backup nightly, first set spec.backup.onShardLoss to Restore");
 
-        world.backup = Optional.of(new BackupSpec(
-                Backups.VOLUME,
-                Optional.empty(),
-                BackupSpec.Retention.FOR_EVER,
-                BackupSpec.OnShardLoss.RESTORE,
-                Optional.empty()));
+        world.onShardLoss(BackupSpec.OnShardLoss.RESTORE);
         assertThat(said(world.step()))
                 .contains("to go on from backup nightly and lose the writes after")
                 .doesNotContain("WITHOUT");

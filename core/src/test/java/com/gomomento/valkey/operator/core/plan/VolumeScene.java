@@ -141,6 +141,11 @@ final class VolumeScene {
                 scene.ledger.directives());
     }
 
+    void onShardLoss(BackupSpec.OnShardLoss choice) {
+        backup = Optional.of(new BackupSpec(
+                BackupScene.STORE, Optional.empty(), BackupSpec.Retention.FOR_EVER, choice, Optional.empty()));
+    }
+
     /** The status says that a mover fills the shard of this primary from a backup. */
     void refill(SceneNode primary) {
         Fill.Lost lost = new Fill.Lost(primary.slots, List.of(Scene.shard(primary.shard)));

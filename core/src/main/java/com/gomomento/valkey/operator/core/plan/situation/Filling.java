@@ -58,10 +58,11 @@ public final class Filling {
     /**
      * True if a member may get slots that have no owner. If they are to be filled, its server must have been closed to clients. A refill
      * that the user has given up counts until the status says so, because the user may ask for it again until then.
+     *
+     * @param lost true if clients may have written to the slots
      */
-    public static boolean mayClaim(Member member, Situation situation) {
-        boolean filled = of(situation).isPresent()
-                || (situation.hasBeenActive() && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
+    public static boolean mayClaim(Member member, boolean lost, Situation situation) {
+        boolean filled = of(situation).isPresent() || (lost && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
         return !filled || (closes(member, situation) && hasUsers(member, situation));
     }
 

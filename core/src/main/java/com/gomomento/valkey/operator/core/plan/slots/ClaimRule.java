@@ -168,13 +168,14 @@ public final class ClaimRule implements Rule.Repair {
                         .toList()
                 : empty;
         long epochBase = situation.cluster().highestEpoch();
+        boolean lost = !draft.fill().lost().isEmpty();
         SlotSet rest = free;
         for (int i = 0; i < claimants.size(); i++) {
             SlotSet share = rest.first(share(free.size(), i, claimants.size()));
             rest = rest.minus(share);
             Shard shard = claimants.get(i);
             Member member = shard.lead().orElseThrow();
-            if (!share.isEmpty() && !Filling.mayClaim(member, situation)) {
+            if (!share.isEmpty() && !Filling.mayClaim(member, lost, situation)) {
                 draft.fill().close(shard.id());
                 draft.waitUntil(member.name() + " is closed to clients");
             } else if (!share.isEmpty()) {

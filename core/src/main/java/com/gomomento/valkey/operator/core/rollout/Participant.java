@@ -28,6 +28,8 @@ record Participant(
         List<String> changes,
         int order) {
 
+    private static final String CONFIG = "ValkeyConfig/";
+
     /** This order is the same for every operator, so that all let the same clusters begin. */
     static final Comparator<Participant> IN_TURN =
             Comparator.comparingInt(Participant::order).thenComparing(Participant::key);
@@ -47,8 +49,20 @@ record Participant(
         return !changes.isEmpty();
     }
 
+    /** A cluster with a mistyped {@code configRef} keeps its place, because it goes on with its update after the correction. */
     Optional<AppliedConfig> applied() {
-        return Hold.applied(cluster, status);
+        return wanted.isEmpty() ? status.flatMap(told -> told.details().config()) : Hold.applied(cluster, status);
+    }
+
+    /** Returns the ValkeyConfigs that the cluster has begun its update with, if it has a place and its references lead nowhere now. */
+    List<String> formerConfigs() {
+        return applied()
+                .filter(applied -> wanted.isEmpty() && !applied.changes().isEmpty())
+                .stream()
+                .flatMap(applied -> applied.config().sources().keySet().stream())
+                .filter(source -> source.startsWith(CONFIG))
+                .map(source -> source.substring(CONFIG.length()))
+                .toList();
     }
 
     /**

@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The status of a ValkeyConfig. It covers the clusters that use it directly or through {@code baseRef}. Each list is in the order of their
@@ -88,8 +90,10 @@ public record Report(
         Map<String, Map<Place, List<ClusterKey>>> places = new HashMap<>();
         for (Participant cluster : clusters) {
             Place place = place(cluster);
-            for (String config : chains.computeIfAbsent(
-                    cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog))) {
+            Set<String> configs = new TreeSet<>(chains.computeIfAbsent(
+                    cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog)));
+            configs.addAll(cluster.formerConfigs());
+            for (String config : configs) {
                 places.computeIfAbsent(config, _ -> new EnumMap<>(Place.class))
                         .computeIfAbsent(place, _ -> new ArrayList<>())
                         .add(cluster.key());

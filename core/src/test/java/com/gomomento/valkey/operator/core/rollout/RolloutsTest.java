@@ -156,6 +156,23 @@ class RolloutsTest extends RolloutFixture {
     }
 
     @Test
+    void aClusterKeepsItsPlaceWhileItsConfigRefIsMistyped() {
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        newImage();
+        step("a", ClusterState.UPDATING, Reason.Kind.PROGRESS);
+
+        edit("a", "bleu", "", false);
+        step("a", ClusterState.INVALID, Reason.Kind.INPUT);
+
+        assertThat(mayBegin()).isEmpty();
+        assertThat(report("blue").failed()).containsExactly(key("a"));
+        assertThat(report("base").failed()).containsExactly(key("a"));
+        edit("a", "green", "", false);
+        step("a", ClusterState.UPDATING, Reason.Kind.PROGRESS);
+        assertThat(mayBegin()).containsExactly("b");
+    }
+
+    @Test
     void aClusterLearnsNothingOfAConfigThatItMayNotUse() {
         add("a", "blue", "");
         configs.put(

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.time.Duration;
 import java.util.List;
@@ -68,14 +69,22 @@ public final class BackupSources {
         boolean asked = situation.spec().backup().isPresent()
                 && Filling.of(situation).isEmpty()
                 && situation.cluster().kubernetes().backups().current().isPresent()
-                // The extra memory that servers get for their snapshots may use up the quota that the mover needs.
-                && !situation.ledger().refusals().containsKey(BackupAction.Start.key(MoverUser.BACKUP));
+                && !isMoverRefused(situation);
         return asked
                 ? situation.shards().values().stream()
                         .flatMap(shard -> source(shard).stream())
                         .map(Member::name)
                         .collect(Collectors.toUnmodifiableSet())
                 : Set.of();
+    }
+
+    /**
+     * The extra memory that servers get for their snapshots may use up the quota that the mover needs. One refusal proves nothing, because
+     * a second operator may just have started the same mover.
+     */
+    private static boolean isMoverRefused(Situation situation) {
+        Ledger.Refusal refusal = situation.ledger().refusals().get(BackupAction.Start.key(MoverUser.BACKUP));
+        return refusal != null && refusal.times() > 1;
     }
 
     /** Returns the member to read of a shard. It is a replica if there is one, because clients would notice the fork of a primary. */

@@ -6,6 +6,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
@@ -108,6 +109,39 @@ class UnusedVolumesTest {
         assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(replica));
         assertThat(advice(plan))
                 .contains("the unused volume " + volumeOf(replica) + " has a higher epoch than its shard's primary");
+        assertThat(plan.status().loss().orElseThrow())
+                .contains("shard 0 goes on with the older data of pod " + primary.name, volumeOf(replica));
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.SKIPPED);
+    }
+
+    @Test
+    void theBackupsFromBeforeThatLossAreKept() {
+        dropReplicas();
+        world.onShardLoss(BackupSpec.OnShardLoss.RESTORE);
+        world.note(replica, Role.PRIMARY, 9, primary.slots);
+
+        assertThat(world.step().status().details().backup().orElseThrow().lastLoss())
+                .isPresent();
+    }
+
+    @Test
+    void aVolumeWithAHigherEpochIsNotGivenUpWhileNoOtherHasTheData() {
+        dropReplicas();
+        world.note(replica, Role.PRIMARY, 9, primary.slots);
+        primary.appendOnlyFile = Optional.empty();
+
+        world.step();
+
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
+    }
+
+    @Test
+    void aVolumeWithAHigherEpochIsNotGivenUpBeforeTheOlderPrimaryServes() {
+        dropReplicas();
+        world.note(replica, Role.PRIMARY, 9, primary.slots);
+        primary.clusterOk = false;
+
+        assertThat(world.step().status().loss()).isEmpty();
         assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
     }
 

@@ -46,6 +46,7 @@ final class BackupHealth {
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
         boolean loses = !(draft.givenUp().isEmpty()
                         && draft.fill().lost().isEmpty()
+                        && !draft.volumes().goesOnWithOlderData()
                         && (!draft.volumes().recovers() || draft.losses().isEmpty()))
                 && !draft.fill().isBootstrapping();
         // The backups from before a restore are the way to undo it.

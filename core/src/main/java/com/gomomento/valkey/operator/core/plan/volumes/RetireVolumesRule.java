@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -133,13 +132,10 @@ public final class RetireVolumesRule implements Rule.Repair {
         if (!VolumeNotesRule.isOutranked(volume, situation) || !ViewAgreement.slotsAgreed(owner, situation)) {
             return Optional.of(owner.name() + " is known to have newer data than volume " + volume.name());
         }
-        boolean hadData = VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                || VolumeNotes.position(volume)
-                        .filter(noted -> noted.role() == Role.PRIMARY)
-                        .isPresent();
+
         boolean onDisk = owner.isOnDisk()
                 || (!owner.hasVolume()
-                        && (!hadData
+                        && (!VolumeNotesRule.hadData(volume)
                                 || situation.spec().storage().isEmpty()
                                 || shard.live().stream().anyMatch(member -> member.inSync() && member.isOnDisk())));
         return onDisk ? Optional.empty() : Optional.of(owner.name() + " has written its append-only file");

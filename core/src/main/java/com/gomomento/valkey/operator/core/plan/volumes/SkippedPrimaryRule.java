@@ -5,14 +5,18 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 
 /**
- * Gap: a replica with older data takes over, because the user has skipped or deleted the last primary's volume.
+ * Gap: a shard goes on with older data than a volume has. Either the user has skipped or deleted the last primary's volume, or a
+ * replaced primary has come back from a cut after all servers that knew of its successor had ended.
  *
- * <p>Action: report the loss, and note that the volume is skipped. It is then kept after the user removes the annotation.
+ * <p>Action: report the loss, and note that the volume is skipped. It is then kept, and no later recovery prefers it for its epoch.
  *
- * <p>Evidence: the takeover is in this plan, and the volume has writes that the replica has never copied.
+ * <p>Evidence: the takeover is in this plan, and the volume has writes that the replica has never copied. Or the old primary serves, no
+ * member is silent, and all agree on its slots, so that none can tell it of its successor any more.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -28,6 +32,49 @@ public final class SkippedPrimaryRule implements Rule.Repair {
                 Outage.volumesAheadOf(replica, situation).forEach(volume -> giveUp(volume, replica, situation, draft));
             }
         }
+        // A paused cluster gets no note, so each plan would report the loss anew.
+        if (!situation.spec().paused()) {
+            giveUpForgottenSuccessors(situation, draft);
+        }
+    }
+
+    private static void giveUpForgottenSuccessors(Situation situation, Draft draft) {
+        for (Volume volume : situation.cluster().volumes().own()) {
+            VolumeNotesRule.owner(volume, situation)
+                    .filter(owner -> isOfForgottenSuccessor(volume, owner, situation)
+                            && isUndisputed(owner, situation)
+                            && needsNoOtherVolume(owner, situation))
+                    .ifPresent(owner -> {
+                        SkippedVolumes.note(volume, draft);
+                        if (VolumeNotesRule.hadData(volume)) {
+                            tellLoss(volume, owner, draft);
+                        }
+                    });
+        }
+    }
+
+    private static boolean isOfForgottenSuccessor(Volume volume, Member owner, Situation situation) {
+        return situation.cluster().volumes().user(volume).isEmpty()
+                && !SkippedVolumes.isNoted(volume)
+                && VolumeNotesRule.hasHigherEpoch(volume, owner)
+                && VolumeNotes.position(volume).orElseThrow().slots().intersects(owner.slots())
+                && !volume.terminating()
+                && !StrayVolumes.isDisplaced(volume, situation);
+    }
+
+    /** A skipped volume never starts, so it must not be the only one that the shard could start from. */
+    private static boolean needsNoOtherVolume(Member owner, Situation situation) {
+        return situation.spec().storage().isEmpty()
+                || situation.shardOf(owner).live().stream()
+                        .anyMatch(member -> (member.is(owner) || member.inSync()) && member.isOnDisk());
+    }
+
+    private static boolean isUndisputed(Member owner, Situation situation) {
+        return owner.serves()
+                && !owner.outlivesPod()
+                && situation.hasQuorum()
+                && situation.members().values().stream().noneMatch(Member::unheard)
+                && ViewAgreement.slotsAgreed(owner, situation);
     }
 
     private static void giveUp(Volume volume, Member replica, Situation situation, Draft draft) {
@@ -36,8 +83,13 @@ public final class SkippedPrimaryRule implements Rule.Repair {
             SkippedVolumes.note(volume, draft);
         }
         if (skipped || volume.terminating()) {
-            draft.lost("shard " + replica.shard().index() + " goes on with the older data of pod " + replica.name()
-                    + ": the writes that only volume " + volume.name() + " has are gone");
+            tellLoss(volume, replica, draft);
         }
+    }
+
+    private static void tellLoss(Volume volume, Member primary, Draft draft) {
+        draft.volumes().goOnWithOlderData();
+        draft.lost("shard " + primary.shard().index() + " goes on with the older data of pod " + primary.name()
+                + ": the writes that only volume " + volume.name() + " has are gone");
     }
 }

@@ -145,6 +145,14 @@ public final class VolumeNotesRule implements Rule.Repair {
                 && !StrayVolumes.isDisplaced(volume, situation);
     }
 
+    /** False for the volume of a replica that was never seen with a complete file. */
+    static boolean hadData(Volume volume) {
+        return VolumeNotes.has(volume, VolumeNotes.COMPLETE)
+                || VolumeNotes.position(volume)
+                        .filter(noted -> noted.role() == Role.PRIMARY)
+                        .isPresent();
+    }
+
     static boolean hasHigherEpoch(Volume volume, Member owner) {
         long noted = VolumeNotes.position(volume)
                 .filter(position -> !position.slots().isEmpty() && !VolumeNotes.has(volume, BLANK))

@@ -241,8 +241,22 @@ class RejoinTest {
     }
 
     @Test
-    void aServerGivesWayToALiveCopyThatTurnsUp() {
+    void aServerThatMayHaveTakenWritesGivesNoWayToAReplicaThatTurnsUp() {
         SceneNode started = world.pods.load(memberOnVolume());
+        revive(replica);
+
+        Plan plan = world.step();
+
+        assertThat(released(plan)).containsExactly(started.name);
+        assertThat(only(ValkeyAction.Failover.class, plan)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, CURRENT", "0, SUPERSEDED"})
+    void aServerOnAnOlderVolumeGivesWayToALiveCopyThatTurnsUp(int epochsEarlier, VolumeNotes.Standing standing) {
+        SceneNode started = world.pods.load(memberOnVolume());
+        world.note(primary, Role.PRIMARY, primary.epoch - epochsEarlier, primary.slots);
+        world.note(primary, standing);
         revive(replica);
 
         assertRemoved(started, "its shard does not need it");

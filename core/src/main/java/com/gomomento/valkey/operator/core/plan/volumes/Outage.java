@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
@@ -113,8 +114,9 @@ record Outage(
         SlotSet noted = SlotSet.union(volumes.stream()
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
-        Predicate<Member> counts =
-                member -> !hasOtherSlots(member, noted, situation) && !isBehindAVolume(member, skipped, situation);
+        Predicate<Member> counts = member -> !hasOtherSlots(member, noted, situation)
+                && !isBehindAVolume(member, skipped, situation)
+                && !comesTooLate(member, shard, situation);
         return Succession.followers(shard, situation).stream().anyMatch(counts)
                 || MisplacedPrimaries.lead(shard, situation)
                 || shard.members().stream().anyMatch(member -> mayServeUnseen(member, situation))
@@ -157,6 +159,23 @@ record Outage(
      */
     private static boolean isBehindAVolume(Member replica, SkippedVolumes skipped, Situation situation) {
         return volumesAheadOf(replica, situation).anyMatch(volume -> !volume.terminating() && !skipped.has(volume));
+    }
+
+    /**
+     * True if a dead primary's replica turns up after a server has loaded a volume of that primary's time. In a sharded cluster, clients can
+     * write to such a server before it has joined.
+     */
+    private static boolean comesTooLate(Member replica, Shard shard, Situation situation) {
+        if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty() || !replica.live()) {
+            return false;
+        }
+        long epoch = VolumeNotesRule.position(replica, false).epoch();
+        return shard.members().stream()
+                .filter(member -> isStarting(member, situation) && member.report() instanceof Reachable)
+                .flatMap(member -> situation.cluster().volumes().of(member).stream())
+                .filter(volume -> VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED)
+                .flatMap(volume -> VolumeNotes.position(volume).stream())
+                .anyMatch(position -> position.epoch() >= epoch);
     }
 
     static Optional<NodeId> deadPrimaryOf(Member replica, Situation situation) {

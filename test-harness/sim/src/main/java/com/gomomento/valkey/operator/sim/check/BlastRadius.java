@@ -65,11 +65,12 @@ public final class BlastRadius extends Invariant {
      * @param shard the disturbed shard
      * @param atMillis when it happened
      * @param handover the planned failover, if it was one
+     * @param successions how often the disturbed process had become a primary before
      * @param members the members of the shard at that time: UIDs of the pods whose servers owned slots or followed a
      *     primary
      */
     private record Disruption(
-            int shard, long atMillis, Optional<ValkeyAction.Failover> handover, Set<String> members) {}
+            int shard, long atMillis, Optional<ValkeyAction.Failover> handover, int successions, Set<String> members) {}
 
     /** Checks the world that {@code truth} shows. */
     public BlastRadius(Truth truth) {
@@ -177,13 +178,16 @@ public final class BlastRadius extends Invariant {
                         || member.server().report().self().primary().isPresent())
                 .map(Roster.Instance::podUid)
                 .collect(Collectors.toSet());
-        disruptions.put(operator, new Disruption(process.shard().index(), now, handover, members));
+        disruptions.put(
+                operator,
+                new Disruption(
+                        process.shard().index(), now, handover, process.server().successions(), members));
         checkMajority(process, deed);
     }
 
     /**
      * True while a requested failover may still happen. Until then its shard looks untouched. False once the replica
-     * follows another primary, for instance after two requests at once: it has given up.
+     * has taken over, or follows another primary, for instance after two requests at once.
      */
     private boolean handsOver(Disruption earlier) {
         return truth().timeline().nowMillis() - earlier.atMillis() < HANDOVER_MILLIS
@@ -191,6 +195,7 @@ public final class BlastRadius extends Invariant {
                         .filter(handover -> truth().roster()
                                 .find(handover.nodeId())
                                 .filter(heir -> heir.server().answers() && truth().podStays(heir))
+                                .filter(heir -> heir.server().successions() == earlier.successions())
                                 .flatMap(heir -> heir.server().report().self().primary())
                                 .equals(Optional.of(handover.primary())))
                         .isPresent();

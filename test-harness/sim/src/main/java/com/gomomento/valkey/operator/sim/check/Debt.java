@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.sim.valkey.Disk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What is owed of one key. {@link SyncedWrites} has the rules. */
 final class Debt {
@@ -80,8 +81,11 @@ final class Debt {
                         .isPresent();
     }
 
-    /** A power cut has emptied a promoted replica's {@code nodes.conf}, and its files are not a second newer than the old primary's. */
-    void forgiveTracelessPromotion() {
+    /**
+     * A promoted replica's files are not a second newer than the old primary's, and nothing else tells of the promotion. A power cut has
+     * emptied its {@code nodes.conf}, or it was standalone and has ended before the Service led to it.
+     */
+    void forgiveTracelessPromotion(Predicate<Roster.Instance> wasNeverRouted) {
         if (owners.size() < 2 || owners.getLast().exists()) {
             return;
         }
@@ -91,7 +95,7 @@ final class Debt {
             Reading heir = heirs.get().read();
             Reading old = olds.get().read();
             if (heir.nodes().isEmpty()
-                    && old.nodes().isPresent()
+                    && (old.nodes().isPresent() || wasNeverRouted.test(owners.getLast()))
                     && heir.writtenAt().getEpochSecond() == old.writtenAt().getEpochSecond()) {
                 version = Math.min(version, olds.get().syncedVersion(name));
             }

@@ -40,6 +40,7 @@ public final class FilledCompletely extends Invariant {
     private final Map<ClusterStatus, Instant> lookedAt = new HashMap<>();
     private final Map<String, Set<Long>> insured = new TreeMap<>();
     private final Map<String, Long> waivedMillis = new TreeMap<>();
+    private final Map<String, String> undoBackups = new TreeMap<>();
 
     /** Checks the world that {@code truth} and {@code sources} show. */
     public FilledCompletely(Truth truth, Sources sources) {
@@ -120,6 +121,13 @@ public final class FilledCompletely extends Invariant {
                 cluster.key() + " was restored from no backup");
         if (fill.inPlace().isPresent()) {
             checkNothingElse(cluster, source);
+            undoBackups.put(cluster.uid(), fill.inPlace().get().undoBackup());
+        } else if (truth().api().restores().isPresent()) {
+            check(
+                    fill.backup()
+                            .filter(name -> name.equals(undoBackups.get(cluster.uid())))
+                            .isEmpty(),
+                    () -> cluster.key() + " has got back data that its last restore had replaced");
         }
         source.forEach((name, version) -> {
             int slot = (int) (name >>> 32);
@@ -181,8 +189,16 @@ public final class FilledCompletely extends Invariant {
                 .flatMap(manifest -> manifest.keys().keySet().stream())
                 .filter(name -> name.intValue() == ImportSource.LASTING_KEY
                         && !keys.contains(name)
-                        && atOwner(clusterUid, name) > 0)
+                        && isAtMember(clusterUid, name))
                 .forEach(keys::add);
+    }
+
+    /** A replaced primary may outlive its pod, with keys that a restore has deleted since. */
+    private boolean isAtMember(String clusterUid, long name) {
+        return truth().roster().existing(clusterUid).stream()
+                .anyMatch(process -> process.server().ownSlots().contains((int) (name >>> 32))
+                        && process.server().keys().containsKey(name)
+                        && truth().podStays(process));
     }
 
     /** Checks at the end that no key is gone which a backup could have brought back. */

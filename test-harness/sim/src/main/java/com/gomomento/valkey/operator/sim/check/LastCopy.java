@@ -77,7 +77,8 @@ public final class LastCopy extends Invariant {
         long has = owner.server().keys().getOrDefault(name, 0L);
         if (kept.safe() < kept.acknowledged()
                 && has >= kept.acknowledged()
-                && holders(processes, name, kept.acknowledged()) >= enough(owner, processes)) {
+                && holders(processes, name, kept.acknowledged()) >= enough(owner, processes)
+                && !mayBeGivenUp(owner, processes)) {
             return new Kept(kept.acknowledged(), kept.acknowledged());
         }
         boolean outOfReach = has < kept.safe()
@@ -85,6 +86,14 @@ public final class LastCopy extends Invariant {
                         .filter(process -> process.server().keys().getOrDefault(name, 0L) >= kept.safe())
                         .noneMatch(process -> truth().network().reaches(owner.server(), process.server()));
         return outOfReach ? new Kept(kept.acknowledged(), has) : kept;
+    }
+
+    /** True if a primary is cut off with its Kubernetes node, and a replica outside may take over without the writes of the cut. */
+    private boolean mayBeGivenUp(Roster.Instance owner, List<Roster.Instance> processes) {
+        return truth().isIsolated(owner)
+                && processes.stream()
+                        .anyMatch(other ->
+                                ReplacementFirst.holdsCopyOf(owner, other.server()) && !truth().isIsolated(other));
     }
 
     /** The only process of a shard is enough, whatever the spec says, because nobody can be elected in its place. */

@@ -42,7 +42,7 @@ final class OnePrimary extends Invariant {
         }
     }
 
-    private static Optional<ClientObject.EndpointSlice> primarySlice(Stored stored) {
+    static Optional<ClientObject.EndpointSlice> primarySlice(Stored stored) {
         return stored.content() instanceof Content.ForClients(ClientObject.EndpointSlice slice, Optional<String> _)
                         && slice.service() == ServiceName.PRIMARY
                 ? Optional.of(slice)

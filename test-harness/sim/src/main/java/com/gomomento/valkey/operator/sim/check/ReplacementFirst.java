@@ -105,7 +105,7 @@ public final class ReplacementFirst extends Invariant {
                 .orElse(0L);
     }
 
-    private static boolean holdsCopyOf(Roster.Instance process, Server other) {
+    static boolean holdsCopyOf(Roster.Instance process, Server other) {
         if (!other.answers()) {
             return false;
         }

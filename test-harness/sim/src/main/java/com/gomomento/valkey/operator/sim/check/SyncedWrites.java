@@ -40,6 +40,7 @@ public final class SyncedWrites {
     private final Map<String, String> namesByUid = new TreeMap<>();
     private final Map<String, Integer> successionsByPod = new TreeMap<>();
     private final Set<String> skipped = new TreeSet<>();
+    private final Set<String> electedInVain = new TreeSet<>();
 
     /** The UIDs of pods, in the order in which their servers last became primaries. */
     private final List<String> reigns = new ArrayList<>();
@@ -161,7 +162,7 @@ public final class SyncedWrites {
                         && cluster.equals(namesByUid.get(process.clusterUid()))
                         && (!process.server().ownSlots().isEmpty()
                                 || !process.server().importing().isEmpty()))
-                .filter(process -> !isElectedInVain(process))
+                .filter(this::mayBeLastPrimary)
                 .toList();
         for (Roster.Instance primary : primaries) {
             primary.server()
@@ -196,7 +197,7 @@ public final class SyncedWrites {
         boolean anyGivenStays = skippedClaims.stream().anyMatch(claim -> !claim.terminating());
         for (Debt debt : keys.values()) {
             follow(debt, primaries);
-            debt.forgiveTracelessPromotion();
+            debt.forgiveTracelessPromotion(this::wasNeverRouted);
             if (debt.disk.filter(kept::contains).isEmpty()) {
                 if (isDeleted(debt) && (!anyGivenStays || !wantsVolumes(cluster))) {
                     debt.atRisk = 0;
@@ -206,6 +207,22 @@ public final class SyncedWrites {
                 debt.cancel();
             }
         }
+    }
+
+    private boolean wasNeverRouted(Roster.Instance promoted) {
+        return truth.owned(Kind.SERVICE, promoted.clusterUid()).stream()
+                .flatMap(object -> OnePrimary.primarySlice(object).flatMap(slice -> slice.term()).stream())
+                .anyMatch(term -> term.number() < promoted.server().configEpoch());
+    }
+
+    /** A replica that was elected in vain may serve for a moment after the cut, until its kubelet hears that its pod is deleted. */
+    private boolean mayBeLastPrimary(Roster.Instance primary) {
+        if (isElectedInVain(primary)) {
+            electedInVain.add(primary.podUid());
+        } else if (truth.podStays(primary)) {
+            electedInVain.remove(primary.podUid());
+        }
+        return !electedInVain.contains(primary.podUid());
     }
 
     /** True for a replica that was elected on a side which had been given up, after the operator had raised its primary's epoch. */

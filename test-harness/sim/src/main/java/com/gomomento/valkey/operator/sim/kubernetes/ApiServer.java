@@ -136,7 +136,8 @@ public final class ApiServer {
         return sharedChanges;
     }
 
-    Optional<Restores> restores() {
+    /** Returns what {@link #installRestores} has installed. */
+    public Optional<Restores> restores() {
         return restores;
     }
 

@@ -46,6 +46,9 @@ final class World {
     /** The clusters of one world in so many have {@code onNodeLoss: WaitForKubernetes}. */
     private static final int PATIENT_EVERY = 11;
 
+    /** The operators of lower seeds keep no notes on their clusters. So each kept seed stays the world that it was. */
+    private static final long FIRST_SEED_WITH_NOTES = 7_200_000;
+
     private final Scenario scenario;
     private final Program program;
     private final Timeline timeline = new Timeline();
@@ -87,6 +90,9 @@ final class World {
         api.resizing(scenario.memory().resizing());
         if (scenario.seed() % PATIENT_EVERY == PATIENT_EVERY - 1) {
             api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
+        }
+        if (scenario.seed() >= FIRST_SEED_WITH_NOTES) {
+            api.installRestores();
         }
         if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
             api.leaveRoomForOnePod();

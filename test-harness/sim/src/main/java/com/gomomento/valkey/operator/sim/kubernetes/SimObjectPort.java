@@ -156,7 +156,9 @@ final class SimObjectPort implements ObjectPort {
                     restores.note(
                             mark.object().uid(),
                             mark.change().annotations().firstEntry().getValue().orElseThrow());
-                    return new Reply.Found(cluster);
+                    return api.get(cluster.key())
+                            .<Reply>map(Reply.Found::new)
+                            .orElseGet(() -> new Reply.NotFound(cluster.key() + " is gone"));
                 }));
             case ObjectAction.Take(ObjectRef object) -> {
                 ObjectKey key = key(cluster, object);

@@ -268,8 +268,10 @@ public final class BlastRadius extends Invariant {
         // A shard has a second primary with other slots after its displaced volume has started.
         List<Roster.Instance> owners =
                 processes.stream().filter(BlastRadius::owns).toList();
-        List<SlotSet> slots =
-                owners.stream().map(owner -> Truth.ownSlots(owner.server())).toList();
+        List<SlotSet> slots = owners.stream()
+                .filter(heir -> owners.stream().noneMatch(old -> wasCutOffInSync(heir, old)))
+                .map(owner -> Truth.ownSlots(owner.server()))
+                .toList();
         return !owners.isEmpty()
                 && SlotSet.union(slots).size()
                         == slots.stream().mapToInt(SlotSet::size).sum()

@@ -218,7 +218,10 @@ public final class PodTemplate {
         boolean hasBus = !spec.reach().isStandalone();
         Map<String, Object> socket = Map.of("port", tls && hasBus ? ServerConfig.BUS_PORT : ServerConfig.CLIENT_PORT);
         Map<String, Object> probes = new TreeMap<>();
-        probes.put("readinessProbe", Map.of("tcpSocket", socket, "periodSeconds", tls && !hasBus ? 5 : 1));
+        // A shard without an election waits for this probe before its hung primary is given up.
+        probes.put(
+                "readinessProbe",
+                Map.of("tcpSocket", socket, "periodSeconds", tls && !hasBus ? 5 : 1, "failureThreshold", 2));
         options.livenessFailures()
                 .ifPresent(failures -> probes.put(
                         "livenessProbe",

@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 /** The kubelets' TCP probes of running servers. They fail only while a server's backlog is full. */
 public final class ReadinessProbes {
 
-    /** Three probes in a row must time out. */
-    private static final long FAILING_MILLIS = 4_000;
+    /** Two probes in a row must time out. */
+    private static final long FAILING_MILLIS = 3_000;
 
     private final Machines machines;
     private final ApiServer api;

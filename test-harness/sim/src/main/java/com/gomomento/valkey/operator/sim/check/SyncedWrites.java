@@ -297,9 +297,19 @@ public final class SyncedWrites {
     /** True for an earlier primary of the key's slot, also if the key was first written after it had been outvoted. */
     private boolean ledBefore(Roster.Instance primary, Debt debt) {
         return debt.owners.contains(primary)
-                || (reignedEarlier(primary, debt)
+                || ((reignedEarlier(primary, debt) || hasMissedMove(primary, debt))
                         && primary.server().configEpoch()
                                 < debt.owners.getLast().server().configEpoch());
+    }
+
+    /** True if a primary is behind a cut, and a later one of its shard no longer has the key's slot. */
+    private boolean hasMissedMove(Roster.Instance primary, Debt debt) {
+        return debt.owner().isPresent()
+                && truth.isIsolated(primary)
+                && truth.roster().all().stream()
+                        .anyMatch(other -> other.sharesShardWith(primary)
+                                && reigns.indexOf(other.podUid()) > reigns.indexOf(primary.podUid())
+                                && !other.server().ownSlots().contains(debt.slot()));
     }
 
     private boolean reignedEarlier(Roster.Instance primary, Debt debt) {

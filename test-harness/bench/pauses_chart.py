@@ -130,23 +130,21 @@ def beside_sentinel() -> Panel:
 
 
 def silent_primary() -> Panel:
-    def beside_sentinel(header: str, fault: str) -> list[Bar]:
-        table = Table(PERFORMANCE, header)
-        return [
-            bar(US, table.cell("median pause", fault, "standalone")),
-            bar(
-                "Sentinel, down after 5 s",
-                table.cell("median pause", "three Sentinels"),
-            ),
-        ]
+    table = Table(PERFORMANCE, "what is lost")
+
+    def median(who: str, *row: str) -> Bar:
+        return bar(who, table.cell("median pause", *row))
 
     return Panel(
-        "A standalone primary falls silent, beside a stopped one under Sentinel (medians)",
+        "A standalone primary falls silent, beside Sentinel (medians)",
         {
-            "Its Kubernetes node is lost": beside_sentinel(
-                "what is lost", "a Kubernetes node"
-            ),
-            "The primary hangs": beside_sentinel("late takeover", "a primary hangs"),
+            "Its Kubernetes node is lost": [
+                median(US, "a Kubernetes node", "standalone")
+            ],
+            "The primary hangs": [
+                median(US, "a primary hangs", "standalone"),
+                median("Sentinel, down after 5 s", "three Sentinels"),
+            ],
         },
     )
 

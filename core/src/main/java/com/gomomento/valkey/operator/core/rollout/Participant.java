@@ -54,16 +54,11 @@ record Participant(
         return wanted.isEmpty() ? status.flatMap(told -> told.details().config()) : Hold.applied(cluster, status);
     }
 
-    /** Returns the ValkeyConfigs that the cluster has begun its update with, if it has a place and its references lead nowhere now. */
-    List<String> formerConfigs() {
-        return applied()
-                .filter(applied -> wanted.isEmpty() && !applied.changes().isEmpty())
-                .stream()
-                .flatMap(applied -> applied.config().sources().keySet().stream())
-                .filter(source -> source.startsWith(CONFIG))
-                .map(source -> source.substring(CONFIG.length()))
-                .toList();
-    }
+    /** Adds the ValkeyConfigs that the cluster has begun its update with, if it has a place and its references lead nowhere now. */
+List<String> withFormerConfigs(List<String> configs) {
+if (wanted.isPresent()) { return configs; }
+Stream<String> former = applied().filter(applied -> !applied.changes().isEmpty()).stream().flatMap(applied -> applied.config().sources().keySet().stream()).filter(source -> source.startsWith(CONFIG)).map(source -> source.substring(CONFIG.length()));
+return Stream.concat(configs.stream(), former).distinct().toList(); }
 
     /**
      * True if it will begin when its turn comes. An Invalid cluster has to have said that it waits, because a cluster with an object that can't be

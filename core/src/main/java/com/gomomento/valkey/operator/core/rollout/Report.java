@@ -90,10 +90,8 @@ public record Report(
         Map<String, Map<Place, List<ClusterKey>>> places = new HashMap<>();
         for (Participant cluster : clusters) {
             Place place = place(cluster);
-            Set<String> configs = new TreeSet<>(chains.computeIfAbsent(
-                    cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog)));
-            configs.addAll(cluster.formerConfigs());
-            for (String config : configs) {
+            List<String> configs = chains.computeIfAbsent(cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog));
+for (String config : cluster.withFormerConfigs(configs)) {
                 places.computeIfAbsent(config, _ -> new EnumMap<>(Place.class))
                         .computeIfAbsent(place, _ -> new ArrayList<>())
                         .add(cluster.key());

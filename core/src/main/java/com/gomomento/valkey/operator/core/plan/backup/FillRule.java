@@ -103,7 +103,7 @@ public final class FillRule implements Rule.Repair {
                 yield FillAttempts.interrupted(fill, sentence);
             }
             case FillSource.None(String sentence) -> {
-                draft.lost(sentence);
+                draft.explainLoss(sentence);
                 // Until the slots have owners, each plan would find them lost again. With Empty, that begins no refill.
                 boolean over = shards.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
                 yield FillAttempts.interrupted(fill, sentence)
@@ -114,7 +114,7 @@ public final class FillRule implements Rule.Repair {
                 boolean settled = !fill.isBootstrapping() || draft.reasons().isEmpty();
                 Fill after = new FillAttempts(source, shards, situation).next(fill, settled);
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
-                    draft.lost(BackupWords.age(source, situation));
+                    draft.explainLoss(BackupWords.age(source, situation));
                 }
                 yield after;
             }

@@ -56,14 +56,13 @@ public final class RejoinDelayRule implements Rule.Repair {
                 && situation.shards().size() <= MOST_SHARDS
                 && !situation.slotsMove()
                 && situation.members().values().stream().noneMatch(Member::unheard)
-                && knowsAllOwners(primary, situation)
+                && Succession.voters(primary).size() <= MOST_SHARDS && knowsAllOwners(primary, situation)
                 && !hasUsersTimeout(primary, situation);
     }
 
     private static boolean knowsAllOwners(Member primary, Situation situation) {
         List<MemberBelief> voters = Succession.voters(primary);
-        return voters.size() <= MOST_SHARDS
-                && voters.stream().mapToInt(line -> line.slots().size()).sum() == SlotSet.COUNT
+        return voters.stream().mapToInt(line -> line.slots().size()).sum() == SlotSet.COUNT
                 && voters.stream()
                         .allMatch(line -> line.health() == MemberBelief.Health.OK
                                 && situation

@@ -19,7 +19,7 @@ public final class VolumeDraft {
     private boolean inherits;
     private boolean moveWaits;
     private boolean roomKept;
-    private boolean older;
+    
 
     /** RecoveryRule notes that a shard's data is loading from a volume, or waits there. Rules that create members, promote, or assign slots read it. */
     public void recover(ShardId shard) {
@@ -46,14 +46,7 @@ public final class VolumeDraft {
         return inherits || !recovering.isEmpty();
     }
 
-    /** SkippedPrimaryRule notes that a shard loses writes, so that BackupHealth protects the backups which have them. */
-    public void goOnWithOlderData() {
-        older = true;
-    }
-
-    public boolean goesOnWithOlderData() {
-        return older;
-    }
+    
 
     /** RecoveryRule notes that a shard needs room to come back, so that MembershipRule and RollRule create no pod that would take it. */
     public void keepRoomFree() {

@@ -44,11 +44,7 @@ final class BackupHealth {
             return Optional.empty();
         }
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
-        boolean loses = !(draft.givenUp().isEmpty()
-                        && draft.fill().lost().isEmpty()
-                        && !draft.volumes().goesOnWithOlderData()
-                        && (!draft.volumes().recovers() || draft.losses().isEmpty()))
-                && !draft.fill().isBootstrapping();
+        boolean loses = draft.losesData() && !draft.fill().isBootstrapping();
         // The backups from before a restore are the way to undo it.
         loses |= Filling.of(situation).flatMap(Fill::inPlace).isPresent()
                 && !draft.fill().replacesAllKeys();

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import java.util.stream.Stream;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
@@ -156,10 +157,10 @@ public final class FilledCompletely extends Invariant {
                                 + " has keys from before"));
     }
 
-    private long atOwner(String clusterUid, long name) {
-        return truth().roster().existing(clusterUid).stream()
-                .filter(process -> process.server().ownSlots().contains((int) (name >>> 32)))
-                .mapToLong(process -> process.server().keys().getOrDefault(name, 0L))
+    private Stream<Roster.Instance> owners(String clusterUid, long name) {
+return truth().roster().existing(clusterUid).stream().filter(process -> process.server().ownSlots().contains((int) (name >>> 32))); }
+
+private long atOwner(String clusterUid, long name) { return owners(clusterUid, name).mapToLong(process -> process.server().keys().getOrDefault(name, 0L))
                 .max()
                 .orElse(0);
     }
@@ -194,10 +195,7 @@ public final class FilledCompletely extends Invariant {
     }
 
     /** A replaced primary may outlive its pod, with keys that a restore has deleted since. */
-    private boolean isAtMember(String clusterUid, long name) {
-        return truth().roster().existing(clusterUid).stream()
-                .anyMatch(process -> process.server().ownSlots().contains((int) (name >>> 32))
-                        && process.server().keys().containsKey(name)
+    private boolean isAtMember(String clusterUid, long name) { return owners(clusterUid, name).anyMatch(process -> process.server().keys().containsKey(name)
                         && truth().podStays(process));
     }
 

@@ -42,7 +42,7 @@ final class OnePrimary extends Invariant {
         }
     }
 
-    static Optional<ClientObject.EndpointSlice> primarySlice(Stored stored) {
+    private static Optional<ClientObject.EndpointSlice> primarySlice(Stored stored) {
         return stored.content() instanceof Content.ForClients(ClientObject.EndpointSlice slice, Optional<String> _)
                         && slice.service() == ServiceName.PRIMARY
                 ? Optional.of(slice)

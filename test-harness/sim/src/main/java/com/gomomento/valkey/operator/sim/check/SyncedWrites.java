@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
@@ -157,13 +159,14 @@ public final class SyncedWrites {
             keys.clear();
             return;
         }
-        List<Roster.Instance> primaries = truth.roster().all().stream()
+        List<Roster.Instance> owners = truth.roster().all().stream()
                 .filter(process -> process.exists()
                         && cluster.equals(namesByUid.get(process.clusterUid()))
                         && (!process.server().ownSlots().isEmpty()
                                 || !process.server().importing().isEmpty()))
-                .filter(this::mayBeLastPrimary)
                 .toList();
+owners.forEach(this::noteIfElectedInVain);
+List<Roster.Instance> primaries = owners.stream().filter(owner -> !electedInVain.contains(owner.podUid())).toList();
         for (Roster.Instance primary : primaries) {
             primary.server()
                     .keys()
@@ -210,19 +213,16 @@ public final class SyncedWrites {
     }
 
     private boolean wasNeverRouted(Roster.Instance promoted) {
-        return truth.owned(Kind.SERVICE, promoted.clusterUid()).stream()
-                .flatMap(object -> OnePrimary.primarySlice(object).flatMap(slice -> slice.term()).stream())
-                .anyMatch(term -> term.number() < promoted.server().configEpoch());
+        return truth.clientObjects(promoted.clusterUid()).slice(ServiceName.PRIMARY).flatMap(ClientObject.EndpointSlice::term).filter(term -> term.number() < promoted.server().configEpoch()).isPresent();
     }
 
     /** A replica that was elected in vain may serve for a moment after the cut, until its kubelet hears that its pod is deleted. */
-    private boolean mayBeLastPrimary(Roster.Instance primary) {
+    private void noteIfElectedInVain(Roster.Instance primary) {
         if (isElectedInVain(primary)) {
             electedInVain.add(primary.podUid());
         } else if (truth.podStays(primary)) {
             electedInVain.remove(primary.podUid());
         }
-        return !electedInVain.contains(primary.podUid());
     }
 
     /** True for a replica that was elected on a side which had been given up, after the operator had raised its primary's epoch. */

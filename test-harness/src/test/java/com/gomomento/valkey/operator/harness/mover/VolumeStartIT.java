@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.mover;
 
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.info;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static com.gomomento.valkey.operator.harness.mover.Volumes.await;
@@ -139,7 +140,8 @@ class VolumeStartIT {
             ok(peer, "SET", "a", "live");
             dead.kill();
 
-            ValkeyServer next = volumes.restart(dead, newPrimary(20, LOW), List.of(), HIGH);
+            volumes.with(LoadDirectives.NO_WRITES); ValkeyServer next = volumes.restart(dead, newPrimary(20, LOW), List.of(), HIGH); awaitServing(next);
+assertThat(next.call("SET", "b", "too early")).contains("NOREPLICAS");
             assertThat(slotsOf(Start.PLACEHOLDER, next)).isEqualTo(HIGH);
             forgetPlaceholder(next);
             meet(next, peer);

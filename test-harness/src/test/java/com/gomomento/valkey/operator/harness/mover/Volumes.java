@@ -58,7 +58,8 @@ final class Volumes implements AutoCloseable {
         List.of(directives).forEach(servers::with);
     }
 
-    private void with(List<String> arguments) {
+    /** Gives these arguments to the servers that start from now on. */
+void with(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i += 2) {
             servers.with(arguments.get(i).substring(2) + " " + arguments.get(i + 1));
         }

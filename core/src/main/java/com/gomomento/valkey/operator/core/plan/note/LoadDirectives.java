@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.note;
 
+import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -29,9 +30,17 @@ public final class LoadDirectives {
 
     private static final Map<String, String> KEEP_KEYS = Map.of(POLICY, "noeviction");
 
-    /** The server's own values. */
+    private static final String MIN_REPLICAS = "min-replicas-to-write";
+
+/**
+ * Arguments that make a sharded server refuse writes until it joins, because it has no replica before. Clients can find it earlier, and it
+ * is removed if newer data turns up. No Service leads to a standalone server at that time.
+ */
+public static final List<String> NO_WRITES = List.of("--" + MIN_REPLICAS, "1");
+
+/** The server's own values. */
     private static final Map<String, String> USUAL = Map.of(
-            ServerConfig.ON_FAILED_COMMAND, "ignore", CRASH_LOG, "yes", EXIT_ON_PANIC, "no", POLICY, "noeviction");
+            ServerConfig.ON_FAILED_COMMAND, "ignore", CRASH_LOG, "yes", EXIT_ON_PANIC, "no", POLICY, "noeviction", MIN_REPLICAS, "0");
 
     /** The directives that are set back after the load. */
     public static final Set<String> NAMES = USUAL.keySet();
@@ -68,10 +77,12 @@ public final class LoadDirectives {
      */
     public static SortedMap<String, String> afterwards(Map<String, String> told, Map<String, String> users) {
         SortedMap<String, String> forLoad = new TreeMap<>(STRICT);
-        forLoad.putAll(KEEP_KEYS);
+        forLoad.putAll(KEEP_KEYS); forLoad.put(MIN_REPLICAS, NO_WRITES.getLast());
+SortedMap<String, String> chosen = new TreeMap<>();
+users.forEach((name, value) -> chosen.put(Directive.nameOf(name), value));
         SortedMap<String, String> changes = new TreeMap<>();
         USUAL.forEach((name, usual) -> {
-            String wanted = Spelling.forCommand(users.getOrDefault(name, usual));
+            String wanted = Spelling.forCommand(chosen.getOrDefault(name, usual));
             String now = told.get(name);
             if (now != null && now.equals(forLoad.get(name)) && !now.equalsIgnoreCase(wanted)) {
                 changes.put(name, wanted);

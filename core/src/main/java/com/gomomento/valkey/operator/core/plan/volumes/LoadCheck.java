@@ -92,27 +92,22 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
     Optional<String> lackOfMemory(Member member, Reachable server) {
         return Optional.of("its data needs "
                         + MemoryFit.mebibytes(server.memory().usedBytes()) + ", and it would evict keys down to "
-                        + MemoryFit.mebibytes(room(member, server)) + "; raise resources.memory or maxmemory, or "
+                        + MemoryFit.mebibytes(room(member, server, situation)) + "; raise resources.memory or maxmemory, or "
                         + offer("and evict them"))
                 .filter(_ -> wouldEvict(member, server) && !isAccepted(volume, situation));
     }
 
-    /** Gives a server its usual directives, and reports what its load has lost. Returns what has to happen before it joins, as a clause. */
-    Optional<String> finish(Member member, Reachable server, Outage outage) {
-        if ((skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage)) {
-            return Optional.of("the other volumes of the shard are marked as skipped");
-        }
-        SortedMap<String, String> changes = LoadDirectives.afterwards(server.directives(), usersDirectives(member));
-        if (changes.isEmpty()) {
-            return Optional.empty();
-        }
-        if (changes.containsKey(LoadDirectives.POLICY)
-                && room(member, server) > server.memory().maxBytes()) {
-            changes.put("maxmemory", Long.toString(room(member, server)));
-        }
-        draft.act(new ValkeyAction.SetDirectives(member.name(), server.id(), changes));
-        return Optional.of("it has its usual directives");
-    }
+    /** Reports what a load has lost. Returns what has to happen before the server joins, as a clause. */
+Optional<String> finish(Member member, Reachable server, Outage outage) {
+boolean waits = (skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage);
+return waits ? Optional.of("the other volumes of the shard are marked as skipped") : Optional.empty(); }
+
+/** Returns the command that gives a server its usual directives, with which it takes writes. Empty if it has them. */
+static Optional<ValkeyAction> usualDirectives(Member member, Reachable server, Situation situation) {
+SortedMap<String, String> changes = LoadDirectives.afterwards(server.directives(), usersDirectives(member, situation));
+if (changes.containsKey(LoadDirectives.POLICY) && room(member, server, situation) > server.memory().maxBytes()) {
+changes.put("maxmemory", Long.toString(room(member, server, situation))); }
+return changes.isEmpty() ? Optional.empty() : Optional.of(new ValkeyAction.SetDirectives(member.name(), server.id(), changes)); }
 
     /** Reports the loss, and returns true once the other volumes are safe from deletion. */
     private boolean keepsOthers(Reachable server, Outage outage) {
@@ -138,8 +133,8 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** True if the server would evict keys at once. An {@code allkeys} cluster does so whenever it shrinks, so only a deleted one's volume counts. */
     private boolean wouldEvict(Member member, Reachable server) {
-        ClusterSpec spec = situation.spec().resolved().withDirectives(usersDirectives(member));
-        long room = room(member, server);
+        ClusterSpec spec = situation.spec().resolved().withDirectives(usersDirectives(member, situation));
+        long room = room(member, server, situation);
         return room > 0
                 && server.memory().usedBytes() > room + room / 100 * TOLERANCE_PERCENT
                 && (MemoryFit.evictsWhatExpires(spec) || (MemoryFit.evicts(spec) && isOfADeletedCluster()));
@@ -151,7 +146,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
     }
 
     /** Returns the server's {@code maxmemory}, or more if somebody has raised the limit of its pod; 0 for none. */
-    private long room(Member member, Reachable server) {
+    private static long room(Member member, Reachable server, Situation situation) {
         long own = server.memory().maxBytes();
         return ShardMemory.limits(member, situation)
                 .filter(limits -> own > 0 && limits.raised())
@@ -159,7 +154,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                 .orElse(own);
     }
 
-    private SortedMap<String, String> usersDirectives(Member member) {
+    private static SortedMap<String, String> usersDirectives(Member member, Situation situation) {
         Optional<Directives> written = situation.inputs().directives().written(member);
         return written.map(Directives::values).orElseGet(TreeMap::new);
     }

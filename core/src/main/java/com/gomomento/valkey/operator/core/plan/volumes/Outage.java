@@ -163,7 +163,7 @@ record Outage(
 
     /**
      * True if a dead primary's replica turns up after a server has loaded a volume of that primary's time. In a sharded cluster, clients can
-     * write to such a server before it has joined.
+     * write to such a server once it has its usual directives, just before it joins.
      */
     private static boolean comesTooLate(Member replica, Shard shard, Situation situation) {
         if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty() || !replica.live()) {

@@ -20,7 +20,9 @@ final class ClientPort {
         if (redirection.isPresent()) {
             return redirection.get();
         }
-        if (server.pausesWrites()) {
+        // Only servers without a replica get this directive here.
+if ("1".equals(server.directives().get(Configuration.MIN_REPLICAS))) { return Reply.error("NOREPLICAS Not enough good replicas to write."); }
+if (server.pausesWrites()) {
             return Reply.PAUSED;
         }
         if (server.persistence().filter(files -> files.disk().isFull()).isPresent()) {

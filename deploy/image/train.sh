@@ -21,7 +21,7 @@ done
 
 # run_java PROGRAM FLAG...
 run_java() {
-    timeout --foreground 1800 env -i AWS_EC2_METADATA_DISABLED=true "${LOADER[@]}" "$TARGET/runtime/opt/java/bin/java" -Xmx512m \
+    timeout --foreground 1800 env -i AWS_EC2_METADATA_DISABLED=true RUST_LOG=info "${LOADER[@]}" "$TARGET/runtime/opt/java/bin/java" -Xmx512m \
         "-Djava.io.tmpdir=$WORK/tmp" "-XX:AOTConfiguration=$1.training" "${@:2}" "@$1.args" >"$1.log" 2>&1 ||
         fail "the $1's training run for $ARCHITECTURE failed: $(tail -n 20 "$1.log")"
 }

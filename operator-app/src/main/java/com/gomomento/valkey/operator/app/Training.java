@@ -1,5 +1,15 @@
 package com.gomomento.valkey.operator.app;
 
+import java.util.Optional;
+import java.util.Map;
+import java.time.Instant;
+import java.net.ServerSocket;
+import com.gomomento.valkey.operator.logging.Spans;
+import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
+import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -14,44 +24,111 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * Loads the classes that a start needs, to build the image's ahead-of-time cache. It creates both clients and uses them
- * against a loopback port that it holds without listening, so it reaches no other program. It exits by itself.
+ * Runs the code of a start and of a failover, so that the image's ahead-of-time cache has its classes. Loading them takes seconds, and
+ * clients wait for that if the operator was lost with their primary. It connects only to loopback ports of its own, and exits by itself.
  */
 final class Training {
 
-    private Training() {}
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final ClusterKey CLUSTER = new ClusterKey("training", "training");
+    private static final int MOST_STEPS = 30;
+    private static final Duration STEP = Duration.ofSeconds(5);
+
+    private static final Map<String, String> MANIFESTS = Map.of(
+            "valkeyimages", """
+            {"metadata": {"name": "training"}, "spec": {"repository": "valkey", "tag": "9.1.0", "version": "9.1.0"}}""",
+            "valkeyconfigs", """
+            {"metadata": {"name": "training"}, "spec": {"imageRef": "training", "resources": {"cpu": "1", "memory": "1Gi"},
+             "valkey": {"maxmemory-policy": "allkeys-lru"}}}""",
+            "valkeyclusters", """
+            {"metadata": {"namespace": "training", "name": "training"},
+             "spec": {"configRef": "training", "mode": "Standalone", "shards": 1, "replicasPerShard": 1}}""",
+            "nodes", """
+            {"metadata": {"name": "node-2"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}}""");
+
+    private static final String NOT_READY = """
+            {"status": {"conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": "%s"}]}}""";
+
+    private final Journal journal;
+    private final TrainingServers servers = new TrainingServers();
+    private Instant now = Instant.now();
+
+    Training(Journal journal) {
+        this.journal = journal;
+    }
 
     static void run() throws InterruptedException {
-        try (Socket deaf = new Socket()) {
-            deaf.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
-            useClients(deaf.getLocalPort());
+        // Otherwise each answer of the API server waits for a delayed acknowledgement.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        Training training = new Training(new SlfJournal());
+        try {
+            training.callSilentPort();
+            training.createAndHeal();
         } catch (IOException e) {
             throw new UncheckedIOException("the training run got no port on the loopback address", e);
         }
         System.exit(0);
     }
 
-    private static void useClients(int port) throws InterruptedException {
-        Journal journal = new SlfJournal();
-        Config config = new ConfigBuilder(Config.empty())
-                .withMasterUrl("http://127.0.0.1:" + port)
-                .build();
-        try (Fabric8KubernetesPort kubernetes = Fabric8KubernetesPort.connect(config, journal, Clock.systemUTC());
+    /** Uses what the stand-ins leave out: the beginning of a TLS handshake, and the client for Valkey. */
+    private void callSilentPort() throws IOException, InterruptedException {
+        try (ServerSocket silent = new ServerSocket(0, 0, InetAddress.ofLiteral(LOOPBACK));
+                Fabric8KubernetesPort kubernetes = connect("https", silent.getLocalPort());
                 GlideValkeyPort valkey = new GlideValkeyPort()) {
             ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, journal, ZoneSpread.BEST_EFFORT);
-            try (Fleet fleet =
-                    new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
+            try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
                 kubernetes.start(fleet::wake);
                 kubernetes.awaitSynced(Duration.ofMillis(500));
-                valkey.observe(List.of(
-                        new ValkeyPort.Target(new NodeName("training"), "127.0.0.1", port, SecretText.of("training"))));
+                valkey.observe(List.of(new ValkeyPort.Target(new NodeName("training"), LOOPBACK, silent.getLocalPort(), SecretText.of("training"))));
             }
         }
+    }
+
+    /** One operator creates a cluster, and the next one finds its primary lost. Returns true if both have made it Active. */
+    boolean createAndHeal() throws IOException, InterruptedException {
+        try (TrainingApiServer api = new TrainingApiServer(new InetSocketAddress(LOOPBACK, 0))) {
+            for (Map.Entry<String, String> manifest : MANIFESTS.entrySet()) {
+                api.create(manifest.getKey(), manifest.getValue());
+            }
+            if (!operateUntilActive(api)) {
+                return false;
+            }
+            api.patch("pods/" + servers.losePrimary().orElseThrow(), NOT_READY.formatted(now));
+            return operateUntilActive(api);
+        }
+    }
+
+    private boolean operateUntilActive(TrainingApiServer api) throws InterruptedException {
+        try (Fabric8KubernetesPort kubernetes = connect("http", api.port())) {
+            kubernetes.start((_, _) -> {});
+            if (!kubernetes.awaitSynced(Duration.ofMinutes(1))) {
+                return false;
+            }
+            ReconcileLoop loop = new ReconcileLoop(kubernetes, servers, journal, ZoneSpread.BEST_EFFORT);
+            Ledger ledger = Ledger.EMPTY;
+            for (int step = 0; step < MOST_STEPS; step++) {
+                now = now.plus(STEP);
+                ledger = step(loop, ledger);
+                if (kubernetes.observe(CLUSTER) instanceof KubernetesPort.Present cluster
+                        && cluster.published().map(ClusterStatus::state).equals(Optional.of(ClusterState.ACTIVE))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private Ledger step(ReconcileLoop loop, Ledger ledger) {
+        return Spans.call(Fleet.span(CLUSTER, "training"), () -> loop.step(CLUSTER, ledger, () -> now)).ledger();
+    }
+
+    private Fabric8KubernetesPort connect(String scheme, int port) {
+        Config config = new ConfigBuilder(Config.empty()).withMasterUrl(scheme + "://" + LOOPBACK + ":" + port).build();
+        return Fabric8KubernetesPort.connect(config, journal, Clock.systemUTC());
     }
 }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
@@ -46,6 +47,8 @@ public final class UnreachablePrimary {
     private static boolean isLongGone(Member primary, Situation situation) {
         Duration silence = situation.spec().failover().beforeTakeover();
         boolean wasHeard = situation.ledger().memory().containsKey(primary.name());
+// A replica counts anew when its link times out after a minute, which is just when the next operator starts.
+Duration missed = dropsPackets(primary) ? silence : PATIENCE.plus(silence);
         return !wasHeard
                 && primary.pod()
                         .flatMap(PodView::unreadySince)
@@ -53,8 +56,10 @@ public final class UnreachablePrimary {
                         .isPresent()
                 && followers(primary, situation).stream()
                         .allMatch(replica -> missedSeconds(replica.answer().orElseThrow())
-                                >= PATIENCE.plus(silence).toSeconds());
-    }
+                                >= missed.toSeconds()); }
+
+private static boolean dropsPackets(Member primary) {
+return primary.report() instanceof Unreachable silence && silence.reason() == Unreachable.Reason.TIMEOUT && !silence.equals(Unreachable.OPERATOR_LATE); }
 
     private static long missedSeconds(Reachable replica) {
         long down =

@@ -18,16 +18,19 @@ record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
     /** Multiples of the golden ratio spread evenly over an interval, however many there are. */
     private static final double GOLDEN = 0.6180339887;
 
-    private static final AtomicLong SAMPLERS = new AtomicLong();
+    /** So many clusters are sampled at the same moment, because the first of them has to bring the code into the processor's caches. */
+private static final int TOGETHER = 8;
+
+private static final AtomicLong SAMPLERS = new AtomicLong();
     private static final AtomicInteger RUNNING = new AtomicInteger();
 
     @Override
     public void run() {
         long every = LoadLoop.EVERY.toNanos();
-        long offset = (long) (SAMPLERS.incrementAndGet() * GOLDEN % 1 * every);
+        long offset = (long) (Math.floorDiv(SAMPLERS.getAndIncrement(), TOGETHER) * GOLDEN % 1 * every);
         RUNNING.incrementAndGet();
         try {
-            // Each cluster has its own moment within the interval, whenever it was created.
+            // Each group has its own moment within the interval, whenever its clusters were created.
             Thread.sleep(Duration.ofNanos(Math.floorMod(offset - System.nanoTime(), every)));
             long due = System.nanoTime() + FIRST_INTERVAL.toNanos();
             while (true) {

@@ -130,7 +130,12 @@ public final class Inquiries {
                 .toList();
     }
 
-    /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
+    /** See {@link Inquiry#noteWaiting}. */
+synchronized int noteWaiting(Suspicion suspicion, boolean waits) {
+Inquiry inquiry = byMachine.get(suspicion.machine());
+return inquiry == null ? 0 : inquiry.noteWaiting(suspicion.cluster(), waits); }
+
+/** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {
         List<Finding> findings = new ArrayList<>();
         for (Inquiry inquiry : byMachine.values()) {

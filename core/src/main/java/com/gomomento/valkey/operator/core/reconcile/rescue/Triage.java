@@ -1,5 +1,10 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
+import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
+import java.util.function.Predicate;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
@@ -35,7 +40,13 @@ final class Triage {
     /** The inquiry wakes the cluster. Only a replica that misses its primary late needs another look. */
     private static final Duration POLL = Duration.ofMillis(500);
 
-    private Triage() {}
+    /** The looks of a hundred clusters must leave the operator time for their failovers. */
+private static final Duration POLL_FOR_EACH_OTHER = Duration.ofMillis(20);
+
+/** Fewer failovers hardly wait for the repairs of other clusters. */
+private static final int CROWD = 3;
+
+private Triage() {}
 
     /** Returns the part of the plan to run now; empty if the whole plan runs. */
     static Optional<Plan> of(Plan plan, Observation seen, Inquiries.Part part) {
@@ -54,16 +65,23 @@ final class Triage {
         if (part.silence().compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : gathering)) >= 0) {
             return Optional.empty();
         }
-        // Commands cost the API server nothing, and volumes must note an heir before it is promoted.
-        List<Action> urgent = plan.actions().stream()
-                .filter(action -> isFailover(action, suspicion)
-                        || action instanceof ValkeyAction
-                        || action instanceof VolumeAction)
-                .toList();
-        Duration again = Collections.min(List.of(POLL, plan.requeueAfter()));
-        return Optional.of(
-                new Plan(urgent, plan.status(), again, plan.reasons(), plan.events(), plan.ledger(), plan.nextSteps()));
-    }
+        return Optional.of(cut(plan, part, action -> isFailover(action, suspicion))); }
+
+/** Like {@link #of}, for a cluster that serves again while so many others still wait. Its new pod alone would take a dozen calls. */
+static Optional<Plan> afterFailover(Plan plan, Inquiries.Part part, int waiting) {
+boolean givesWay = waiting >= CROWD
+&& part.silence().compareTo(part.suspicion().policy().beforeTakeover().plus(LONGEST)) < 0
+&& plan.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.UNSERVED);
+return givesWay ? Optional.of(cut(plan, part, Triage::leadsWriters)) : Optional.empty(); }
+
+private static boolean leadsWriters(Action action) {
+return action instanceof ClientAction write && write.object() instanceof ClientObject.EndpointSlice slice && slice.service() != ServiceName.REPLICAS; }
+
+private static Plan cut(Plan plan, Inquiries.Part part, Predicate<Action> isUrgent) {
+// Commands cost the API server nothing, and volumes must note an heir before it is promoted.
+List<Action> urgent = plan.actions().stream().filter(isUrgent.or(action -> action instanceof ValkeyAction || action instanceof VolumeAction)).toList();
+Duration again = Collections.min(List.of(POLL, plan.requeueAfter())).plus(POLL_FOR_EACH_OTHER.multipliedBy(urgent.isEmpty() ? part.others() - 1L : 0));
+return new Plan(urgent, plan.status(), again, plan.reasons(), plan.events(), plan.ledger(), plan.nextSteps()); }
 
     private static boolean isOfShard(NodeName name, Suspicion suspicion, Observation seen) {
         PodView pod = seen.kubernetes().pods().get(name);

@@ -23,12 +23,14 @@ class TriageTest {
 
     private int others = 1;
 
-    private Optional<Plan> after(int seconds) {
+    private Optional<Plan> after(int seconds) { return Triage.of(scene.plan(), scene.observation(), part(seconds)); }
+
+private Inquiries.Part part(int seconds) {
         Observation seen = scene.observation();
         Target server = new Target(primary.name, primary.ip, 6379, SecretText.of("secret"));
         Suspicion suspicion = Suspicion.of(Scene.KEY, FailoverPolicy.DEFAULT, seen.kubernetes(), primary.name, server)
                 .orElseThrow();
-        return Triage.of(scene.plan(), seen, new Inquiries.Part(suspicion, Duration.ofSeconds(seconds), others));
+        return new Inquiries.Part(suspicion, Duration.ofSeconds(seconds), others);
     }
 
     @Test
@@ -71,4 +73,24 @@ class TriageTest {
 
         assertThat(after(3)).isEmpty();
     }
+
+@Test
+void repairsWaitForACrowdOfFailoversButNotForEver() {
+primary.answers = false;
+replica.succeeds(primary, 9);
+Plan plan = scene.plan();
+assertThat(plan.actions()).anyMatch(KubernetesAction.class::isInstance);
+
+assertThat(Triage.afterFailover(plan, part(23), 3).orElseThrow().actions()).noneMatch(KubernetesAction.class::isInstance);
+assertThat(Triage.afterFailover(plan, part(23), 2)).isEmpty();
+assertThat(Triage.afterFailover(plan, part(24), 3)).isEmpty();
+}
+
+@Test
+void aClusterThatDoesNotServeGivesNoWay() {
+primary.answers = false;
+replica.answers = false;
+
+assertThat(Triage.afterFailover(scene.plan(), part(5), 100)).isEmpty();
+}
 }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
@@ -134,4 +135,25 @@ class StrayVolumesTest {
         assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.CURRENT);
         assertThat(plan.status().loss()).isEmpty();
     }
+
+@Test
+void twoPrimariesOfOneShardGoOnWithTheMoveBetweenThem() {
+SlotSet moved = primary.slots.first(5);
+SlotSet left = primary.slots.minus(moved);
+SlotSet ofStray = scene.node(2, 0).slots.plus(moved);
+OpenSlot incoming = new OpenSlot(5, false, primary.id);
+world.kill(scene.nodes);
+world.reread(primary, files -> files.stoodAt(Role.PRIMARY, primary.epoch, left));
+for (SceneNode node : List.of(replica, scene.node(2, 0), scene.node(2, 1))) {
+world.read(node, Reading.State.COMPLETE, incoming);
+world.reread(node, files -> files.stoodAt(node.equals(replica) ? Role.PRIMARY : Role.REPLICA, 9, ofStray));
+}
+
+Plan plan = world.step();
+
+assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica), volumeOf(scene.node(1, 0)));
+assertThat(starts(plan).getFirst().openSlots()).containsExactly(incoming);
+assertThat(starts(plan).getFirst().foreign().containsAll(left)).isTrue();
+assertThat(VolumeNotes.position(world.volume(primary)).orElseThrow().slots()).isEqualTo(left);
+}
 }

@@ -133,7 +133,7 @@ public final class RecoveryRule implements Rule.Repair {
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, draft));
-                LastPod.noteReader(best.volume(), situation, draft);
+                StrayVolumes.noteSlotsLeft(outage, start, draft); LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
             });
         }

@@ -53,11 +53,20 @@ final class StartSlots {
                     || (lastPrimary && !candidate.led())
                     || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
         }
+
+/** True if this is another primary of the volume's shard, and slots were open between the two. See {@link StrayVolumes}. */
+boolean mergesWith(CandidateVolume mate) {
+return shard.equals(mate.volume().shard()) && position.role() == Role.PRIMARY && StrayVolumes.wasMerging(mate, position.id(), open); }
+
+/** True if a replica's files have only slots of this owner. Somebody had made it follow this shard, so its open slots are not its own. */
+boolean wasFollowedBy(CandidateVolume stray) {
+return !stray.led() && stray.nodes().isPresent() && !stray.slots().isEmpty() && outranks(stray) && position.slots().containsAll(stray.slots()); }
     }
 
     private final boolean standalone;
     private final Optional<Fill> fill;
     private final List<Owner> owners = new ArrayList<>();
+private final List<Owner> secondPrimaries = new ArrayList<>();
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
     private final Map<ShardId, List<OpenSlot>> noted = new HashMap<>();
@@ -87,7 +96,8 @@ final class StartSlots {
                     .or(() -> outage.best().flatMap(CandidateVolume::position))
                     .ifPresent(lead -> leads.put(outage.shard(), lead.id()));
             highest = Math.max(highest, begun.map(Start::currentEpoch).orElse(0L));
-            for (CandidateVolume candidate : outage.candidates()) {
+            StrayVolumes.secondPrimaries(outage).forEach(second -> secondPrimaries.add(new Owner(outage.shard(), second.position().orElseThrow(), false, false, second.openSlots())));
+for (CandidateVolume candidate : outage.candidates()) {
                 candidate.position().ifPresent(position -> shards.put(position.id(), outage.shard()));
                 highest = Math.max(
                         highest,
@@ -133,9 +143,12 @@ final class StartSlots {
         ShardId shard = best.volume().shard();
         List<Owner> others =
                 owners.stream().filter(owner -> !owner.shard().equals(shard)).toList();
-        SlotSet claimed = union(others.stream());
-        SlotSet lostToOthers = union(others.stream().filter(owner -> owner.outranks(best)));
-        Collection<OpenSlot> marks = marks(best, others);
+        if (others.stream().anyMatch(owner -> owner.wasFollowedBy(best))) { return Optional.empty(); }
+List<Owner> merging = Stream.concat(owners.stream(), secondPrimaries.stream()).filter(owner -> owner.mergesWith(best)).toList();
+List<Owner> rivals = Stream.concat(others.stream(), merging.stream()).toList();
+SlotSet claimed = union(rivals.stream());
+SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
+Collection<OpenSlot> marks = marks(best, others, merging);
         // The source has given these slots up, and the target had not yet saved that it owns them.
         SlotSet arrived = SlotSet.union(marks.stream()
                         .filter(open -> !open.outgoing())
@@ -186,7 +199,7 @@ final class StartSlots {
     }
 
     /** Returns the slots that are open on a volume or towards it, each with the server that leads the other end from now on. */
-    private Collection<OpenSlot> marks(CandidateVolume best, List<Owner> others) {
+    private Collection<OpenSlot> marks(CandidateVolume best, List<Owner> others, List<Owner> merging) {
         ShardId shard = best.volume().shard();
         SortedMap<Integer, OpenSlot> marks = new TreeMap<>();
         for (Owner other : others) {
@@ -202,7 +215,11 @@ final class StartSlots {
                 marks.put(open.slot(), new OpenSlot(open.slot(), open.outgoing(), lead));
             }
         }
-        return marks.values();
+        for (Owner mate : merging) {
+NodeId id = mate.position().id();
+mate.open().stream().filter(open -> open.peer().equals(best.position().orElseThrow().id())).forEach(open -> marks.put(open.slot(), new OpenSlot(open.slot(), !open.outgoing(), id)));
+best.openSlots().stream().filter(open -> open.peer().equals(id)).forEach(open -> marks.put(open.slot(), open)); }
+return marks.values();
     }
 
     private List<OpenSlot> withNoted(ShardId shard, List<OpenSlot> open) {

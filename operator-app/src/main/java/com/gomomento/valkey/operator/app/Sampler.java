@@ -19,9 +19,9 @@ record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
     private static final double GOLDEN = 0.6180339887;
 
     /** So many clusters are sampled at the same moment, because the first of them has to bring the code into the processor's caches. */
-private static final int TOGETHER = 8;
+    private static final int TOGETHER = 8;
 
-private static final AtomicLong SAMPLERS = new AtomicLong();
+    private static final AtomicLong SAMPLERS = new AtomicLong();
     private static final AtomicInteger RUNNING = new AtomicInteger();
 
     @Override

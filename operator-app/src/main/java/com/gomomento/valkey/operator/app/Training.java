@@ -1,22 +1,18 @@
 package com.gomomento.valkey.operator.app;
 
-import java.util.Optional;
-import java.util.Map;
-import java.time.Instant;
-import java.net.ServerSocket;
-import com.gomomento.valkey.operator.logging.Spans;
-import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.core.port.KubernetesPort;
-import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.kubernetes.Fabric8KubernetesPort;
+import com.gomomento.valkey.operator.logging.Spans;
 import com.gomomento.valkey.operator.valkey.GlideValkeyPort;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -24,9 +20,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs the code of a start and of a failover, so that the image's ahead-of-time cache has its classes. Loading them takes seconds, and
@@ -81,10 +81,12 @@ final class Training {
                 Fabric8KubernetesPort kubernetes = connect("https", silent.getLocalPort());
                 GlideValkeyPort valkey = new GlideValkeyPort()) {
             ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, journal, ZoneSpread.BEST_EFFORT);
-            try (Fleet fleet = new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
+            try (Fleet fleet =
+                    new Fleet(loop::step, loop::protect, _ -> () -> {}, new FirstSteps(), Clock.systemUTC())) {
                 kubernetes.start(fleet::wake);
                 kubernetes.awaitSynced(Duration.ofMillis(500));
-                valkey.observe(List.of(new ValkeyPort.Target(new NodeName("training"), LOOPBACK, silent.getLocalPort(), SecretText.of("training"))));
+                valkey.observe(List.of(new ValkeyPort.Target(
+                        new NodeName("training"), LOOPBACK, silent.getLocalPort(), SecretText.of("training"))));
             }
         }
     }
@@ -124,11 +126,14 @@ final class Training {
     }
 
     private Ledger step(ReconcileLoop loop, Ledger ledger) {
-        return Spans.call(Fleet.span(CLUSTER, "training"), () -> loop.step(CLUSTER, ledger, () -> now)).ledger();
+        return Spans.call(Fleet.span(CLUSTER, "training"), () -> loop.step(CLUSTER, ledger, () -> now))
+                .ledger();
     }
 
     private Fabric8KubernetesPort connect(String scheme, int port) {
-        Config config = new ConfigBuilder(Config.empty()).withMasterUrl(scheme + "://" + LOOPBACK + ":" + port).build();
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(scheme + "://" + LOOPBACK + ":" + port)
+                .build();
         return Fabric8KubernetesPort.connect(config, journal, Clock.systemUTC());
     }
 }

@@ -54,7 +54,8 @@ final class TrainingApiServer implements AutoCloseable {
 
     /** Stores a new object, and returns it. */
     synchronized String create(String plural, String json) throws IOException {
-        String key = plural + "/" + text(field(field(merge(Map.of(), json), "metadata"), "name")).replace("\"", "");
+        String key = plural + "/"
+                + text(field(field(merge(Map.of(), json), "metadata"), "name")).replace("\"", "");
         patch(key, json);
         if (plural.equals("pods")) {
             patch(key, RUNNING.formatted(++pods));

@@ -1,13 +1,13 @@
 package com.gomomento.valkey.operator.app;
 
-import com.gomomento.valkey.operator.core.model.ReplicationOffset;
-import com.gomomento.valkey.operator.core.observe.StandaloneReport;
-import com.gomomento.valkey.operator.core.port.StandalonePort;
-import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ReplicationOffset;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.observe.StandaloneReport;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.StandalonePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +51,8 @@ final class TrainingServers implements ValkeyPort {
             @Override
             public SortedMap<NodeName, StandaloneReport> observe(List<Target> targets) {
                 SortedMap<NodeName, StandaloneReport> reports = new TreeMap<>();
-                targets.forEach(target -> reports.put(target.name(), open(target).look()));
+                targets.forEach(
+                        target -> reports.put(target.name(), open(target).look()));
                 return reports;
             }
 
@@ -75,7 +76,8 @@ final class TrainingServers implements ValkeyPort {
         @Override
         public StandaloneReport look() {
             if (target.ip().equals(lostIp)) {
-                return new StandaloneReport.Silence(new NodeReport.Unreachable(NodeReport.Unreachable.Reason.TIMEOUT, "no answer"));
+                return new StandaloneReport.Silence(
+                        new NodeReport.Unreachable(NodeReport.Unreachable.Reason.TIMEOUT, "no answer"));
             }
             return new StandaloneReport.Answer(
                     id,

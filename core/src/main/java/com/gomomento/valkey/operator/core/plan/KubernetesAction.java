@@ -155,7 +155,10 @@ public sealed interface KubernetesAction extends Action {
             List<String> arguments = new ArrayList<>(ServerConfig.arguments(spec));
             details.volume().ifPresent(volume -> arguments.addAll(VolumeDirectives.arguments(volume.fsync())));
             if (details.volume().orElse(null) instanceof MemberVolume.Old) {
-                arguments.addAll(LoadDirectives.arguments(details.partialLoad())); if (!spec.reach().isStandalone()) { arguments.addAll(LoadDirectives.NO_WRITES); }
+                arguments.addAll(LoadDirectives.arguments(details.partialLoad()));
+                if (!spec.reach().isStandalone()) {
+                    arguments.addAll(LoadDirectives.NO_WRITES);
+                }
             }
             return List.copyOf(arguments);
         }

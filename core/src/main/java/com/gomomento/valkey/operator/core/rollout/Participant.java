@@ -55,10 +55,16 @@ record Participant(
     }
 
     /** Adds the ValkeyConfigs that the cluster has begun its update with, if it has a place and its references lead nowhere now. */
-List<String> withFormerConfigs(List<String> configs) {
-if (wanted.isPresent()) { return configs; }
-Stream<String> former = applied().filter(applied -> !applied.changes().isEmpty()).stream().flatMap(applied -> applied.config().sources().keySet().stream()).filter(source -> source.startsWith(CONFIG)).map(source -> source.substring(CONFIG.length()));
-return Stream.concat(configs.stream(), former).distinct().toList(); }
+    List<String> withFormerConfigs(List<String> configs) {
+        if (wanted.isPresent()) {
+            return configs;
+        }
+        Stream<String> former = applied().filter(applied -> !applied.changes().isEmpty()).stream()
+                .flatMap(applied -> applied.config().sources().keySet().stream())
+                .filter(source -> source.startsWith(CONFIG))
+                .map(source -> source.substring(CONFIG.length()));
+        return Stream.concat(configs.stream(), former).distinct().toList();
+    }
 
     /**
      * True if it will begin when its turn comes. An Invalid cluster has to have said that it waits, because a cluster with an object that can't be

@@ -11,10 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The status of a ValkeyConfig. It covers the clusters that use it directly or through {@code baseRef}. Each list is in the order of their
@@ -90,8 +88,9 @@ public record Report(
         Map<String, Map<Place, List<ClusterKey>>> places = new HashMap<>();
         for (Participant cluster : clusters) {
             Place place = place(cluster);
-            List<String> configs = chains.computeIfAbsent(cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog));
-for (String config : cluster.withFormerConfigs(configs)) {
+            List<String> configs = chains.computeIfAbsent(
+                    cluster.cluster().configRef(), _ -> References.configs(cluster.cluster(), catalog));
+            for (String config : cluster.withFormerConfigs(configs)) {
                 places.computeIfAbsent(config, _ -> new EnumMap<>(Place.class))
                         .computeIfAbsent(place, _ -> new ArrayList<>())
                         .add(cluster.key());

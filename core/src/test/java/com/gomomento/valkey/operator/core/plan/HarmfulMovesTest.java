@@ -45,10 +45,12 @@ class HarmfulMovesTest {
         scene.ledger = scene.planAndRemember()
                 .ledger()
                 .withResults(Map.of(MoveSlots.keysFrom(source.name) + target.name, refusal), Map.of(), Map.of());
-        }
+    }
 
-/** The move fails, the next step notes that on the pods, and then the operator is restarted. Returns the plan of that step. */
-private Plan fails(String reason) { refuse(reason); Plan plan = scene.plan();
+    /** The move fails, the next step notes that on the pods, and then the operator is restarted. Returns the plan of that step. */
+    private Plan fails(String reason) {
+        refuse(reason);
+        Plan plan = scene.plan();
         List<MarkPod> notes = actions(plan, MarkPod.class).stream()
                 .filter(mark -> mark.annotations().containsKey(MoveHarm.ANNOTATION))
                 .toList();
@@ -115,13 +117,20 @@ private Plan fails(String reason) { refuse(reason); Plan plan = scene.plan();
     }
 
     @Test
-void theBackupsFromBeforeMissingKeysAreKept() {
-refuse(MoveHarm.missing(3, 40, source.name, target.name));
+    void theBackupsFromBeforeMissingKeysAreKept() {
+        refuse(MoveHarm.missing(3, 40, source.name, target.name));
 
-assertThat(new BackupScene(scene).step().status().details().backup().orElseThrow().lastLoss()).isPresent();
-}
+        assertThat(new BackupScene(scene)
+                        .step()
+                        .status()
+                        .details()
+                        .backup()
+                        .orElseThrow()
+                        .lastLoss())
+                .isPresent();
+    }
 
-@Test
+    @Test
     void whatIsStoredHoldsWhateverTheSentenceSays() {
         String note = "at=1,count=1,cpu=1000,memory=0,timeout=5000: other words {lost=";
         annotate(

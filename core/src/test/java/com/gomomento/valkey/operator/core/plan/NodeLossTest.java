@@ -80,26 +80,26 @@ class NodeLossTest {
     }
 
     @Test
-void aNewOperatorDoesNotCountAnewAfterTheReplicasLinkToADeadNodeHasTimedOut() {
-Scene scene = Scene.active(1, 1);
-SceneNode lost = scene.node(0, 0);
-SceneNode replica = scene.node(0, 1);
-lost.frozen().ready = false;
-lost.unreadySince = Optional.of(scene.now.minusSeconds(15));
-replica.linkUp = false;
-replica.downSeconds = 4;
-assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
+    void aNewOperatorDoesNotCountAnewAfterTheReplicasLinkToADeadNodeHasTimedOut() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lost = scene.node(0, 0);
+        SceneNode replica = scene.node(0, 1);
+        lost.frozen().ready = false;
+        lost.unreadySince = Optional.of(scene.now.minusSeconds(15));
+        replica.linkUp = false;
+        replica.downSeconds = 4;
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
 
-replica.downSeconds = 3;
-assertNobodyIsGivenUp(scene);
-}
+        replica.downSeconds = 3;
+        assertNobodyIsGivenUp(scene);
+    }
 
-@Test
-void aNewOperatorDoesNotCountAnewIfKubernetesAndTheReplicaHaveLongMissedAHungPrimary() {
-Scene scene = Scene.active(1, 1);
-SceneNode lost = scene.node(0, 0);
-SceneNode replica = scene.node(0, 1);
-lost.hung().ready = false;
+    @Test
+    void aNewOperatorDoesNotCountAnewIfKubernetesAndTheReplicaHaveLongMissedAHungPrimary() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lost = scene.node(0, 0);
+        SceneNode replica = scene.node(0, 1);
+        lost.hung().ready = false;
         lost.unreadySince = Optional.of(scene.now.minusSeconds(10));
         replica.linkUp = false;
         replica.downSeconds = 34;

@@ -109,22 +109,32 @@ class RejoinTest {
     }
 
     @Test
-void aServerTakesNoWritesWhileItMayStillBeRemoved() {
-KubernetesAction.CreateMember member = memberOnVolume();
-assertThat(member.arguments()).containsSequence("--min-replicas-to-write", "1");
-SceneNode started = world.pods.load(member);
-started.tells.put("min-replicas-to-write", "1");
-revive(replica).frozen();
+    void aServerTakesNoWritesWhileItMayStillBeRemoved() {
+        KubernetesAction.CreateMember member = memberOnVolume();
+        assertThat(member.arguments()).containsSequence("--min-replicas-to-write", "1");
+        SceneNode started = world.pods.load(member);
+        started.tells.put("min-replicas-to-write", "1");
+        revive(replica).frozen();
 
-assertThat(only(ValkeyAction.SetDirectives.class, world.step())).isEmpty();
+        assertThat(only(ValkeyAction.SetDirectives.class, world.step())).isEmpty();
 
-world.kill(List.of(replica));
-Plan plan = world.step();
-assertThat(only(ValkeyAction.SetDirectives.class, plan).getFirst().changes()).containsEntry("min-replicas-to-write", "0");
-assertThat(released(plan)).isEmpty();
-}
+        world.kill(List.of(replica));
+        Plan plan = world.step();
+        assertThat(only(ValkeyAction.SetDirectives.class, plan).getFirst().changes())
+                .containsEntry("min-replicas-to-write", "0");
+        assertThat(released(plan)).isEmpty();
+    }
 
-/** Found by a production week: each such pod ended the start, and new replicas were made and removed for a minute. */
+    @Test
+    void aServerThatHasTakenNoWritesGivesWayToAReplicaThatTurnsUp() {
+        SceneNode started = world.pods.load(memberOnVolume());
+        started.tells.put("min-replicas-to-write", "1");
+        revive(replica);
+
+        assertThat(deletedPods(world.step())).contains(started.name);
+    }
+
+    /** Found by a production week: each such pod ended the start, and new replicas were made and removed for a minute. */
     @Test
     void aStartGoesOnWhileThePeersStillReachAnEmptyPodThatWasRemovedForIt() {
         SceneNode started = world.pods.load(memberOnVolume());

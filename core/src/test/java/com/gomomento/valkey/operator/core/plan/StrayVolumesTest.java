@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.said;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -136,24 +136,26 @@ class StrayVolumesTest {
         assertThat(plan.status().loss()).isEmpty();
     }
 
-@Test
-void twoPrimariesOfOneShardGoOnWithTheMoveBetweenThem() {
-SlotSet moved = primary.slots.first(5);
-SlotSet left = primary.slots.minus(moved);
-SlotSet ofStray = scene.node(2, 0).slots.plus(moved);
-OpenSlot incoming = new OpenSlot(5, false, primary.id);
-world.kill(scene.nodes);
-world.reread(primary, files -> files.stoodAt(Role.PRIMARY, primary.epoch, left));
-for (SceneNode node : List.of(replica, scene.node(2, 0), scene.node(2, 1))) {
-world.read(node, Reading.State.COMPLETE, incoming);
-world.reread(node, files -> files.stoodAt(node.equals(replica) ? Role.PRIMARY : Role.REPLICA, 9, ofStray));
-}
+    @Test
+    void twoPrimariesOfOneShardGoOnWithTheMoveBetweenThem() {
+        SlotSet moved = primary.slots.first(5);
+        SlotSet left = primary.slots.minus(moved);
+        SlotSet ofStray = scene.node(2, 0).slots.plus(moved);
+        OpenSlot incoming = new OpenSlot(5, false, primary.id);
+        world.kill(scene.nodes);
+        world.reread(primary, files -> files.stoodAt(Role.PRIMARY, primary.epoch, left));
+        for (SceneNode node : List.of(replica, scene.node(2, 0), scene.node(2, 1))) {
+            world.read(node, Reading.State.COMPLETE, incoming);
+            world.reread(node, files -> files.stoodAt(node.equals(replica) ? Role.PRIMARY : Role.REPLICA, 9, ofStray));
+        }
+        assertThat(startedVolumes(world.step())).as("before the note").doesNotContain(volumeOf(replica));
 
-Plan plan = world.step();
+        Plan plan = world.step();
 
-assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica), volumeOf(scene.node(1, 0)));
-assertThat(starts(plan).getFirst().openSlots()).containsExactly(incoming);
-assertThat(starts(plan).getFirst().foreign().containsAll(left)).isTrue();
-assertThat(VolumeNotes.position(world.volume(primary)).orElseThrow().slots()).isEqualTo(left);
-}
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica), volumeOf(scene.node(1, 0)));
+        assertThat(starts(plan).getFirst().openSlots()).containsExactly(incoming);
+        assertThat(starts(plan).getFirst().foreign().containsAll(left)).isTrue();
+        assertThat(VolumeNotes.position(world.volume(primary)).orElseThrow().slots())
+                .isEqualTo(left);
+    }
 }

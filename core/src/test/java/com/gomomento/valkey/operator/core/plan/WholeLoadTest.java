@@ -23,14 +23,15 @@ class WholeLoadTest {
     private final SceneNode primary = scene.node(0, 0);
 
     @Test
-void theUsersNumberOfReplicasForWritesComesBackUnderEitherName() {
-Map<String, String> told = Map.of("min-replicas-to-write", "1");
+    void theUsersNumberOfReplicasForWritesComesBackUnderEitherName() {
+        Map<String, String> told = Map.of("min-replicas-to-write", "1");
 
-assertThat(LoadDirectives.afterwards(told, told)).isEmpty();
-assertThat(LoadDirectives.afterwards(told, Map.of("min-slaves-to-write", "2"))).isEqualTo(Map.of("min-replicas-to-write", "2"));
-}
+        assertThat(LoadDirectives.afterwards(told, told)).isEmpty();
+        assertThat(LoadDirectives.afterwards(told, Map.of("min-slaves-to-write", "2")))
+                .isEqualTo(Map.of("min-replicas-to-write", "2"));
+    }
 
-@Test
+    @Test
     void aServerEndsAtACommandThatFailsUnlessTheUserAcceptsThat() {
         world.kill(scene.nodes);
         assertThat(arguments())

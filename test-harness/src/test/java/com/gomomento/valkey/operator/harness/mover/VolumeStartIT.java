@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.harness.mover;
 
-import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.info;
 import static com.gomomento.valkey.operator.harness.mover.MoverCluster.ok;
 import static com.gomomento.valkey.operator.harness.mover.Volumes.await;
@@ -19,6 +18,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Reading.State;
@@ -140,8 +140,10 @@ class VolumeStartIT {
             ok(peer, "SET", "a", "live");
             dead.kill();
 
-            volumes.with(LoadDirectives.NO_WRITES); ValkeyServer next = volumes.restart(dead, newPrimary(20, LOW), List.of(), HIGH); awaitServing(next);
-assertThat(next.call("SET", "b", "too early")).contains("NOREPLICAS");
+            volumes.with(LoadDirectives.NO_WRITES);
+            ValkeyServer next = volumes.restart(dead, newPrimary(20, LOW), List.of(), HIGH);
+            awaitServing(next);
+            assertThat(next.call("SET", "b", "too early")).contains("NOREPLICAS");
             assertThat(slotsOf(Start.PLACEHOLDER, next)).isEqualTo(HIGH);
             forgetPlaceholder(next);
             meet(next, peer);

@@ -59,7 +59,7 @@ final class Volumes implements AutoCloseable {
     }
 
     /** Gives these arguments to the servers that start from now on. */
-void with(List<String> arguments) {
+    void with(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i += 2) {
             servers.with(arguments.get(i).substring(2) + " " + arguments.get(i + 1));
         }

@@ -57,7 +57,12 @@ class WholeLoadIT {
                         .noneMatch(user -> user.text().matches("user default .*~\\* .*"));
                 assertThat(tester.call("CONFIG", "GET", "maxmemory-policy", "propagation-error-behavior")
                                 .toString())
-                        .contains("volatile-lru", "ignore"); assertThat(tester.call("CONFIG", "GET", "min-replicas-to-write").items().getLast().text()).isEqualTo("0");
+                        .contains("volatile-lru", "ignore");
+                assertThat(tester.call("CONFIG", "GET", "min-replicas-to-write")
+                                .items()
+                                .getLast()
+                                .text())
+                        .isEqualTo("0");
             }
         }
     }

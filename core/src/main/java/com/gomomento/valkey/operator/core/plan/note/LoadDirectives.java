@@ -32,15 +32,24 @@ public final class LoadDirectives {
 
     private static final String MIN_REPLICAS = "min-replicas-to-write";
 
-/**
- * Arguments that make a sharded server refuse writes until it joins, because it has no replica before. Clients can find it earlier, and it
- * is removed if newer data turns up. No Service leads to a standalone server at that time.
- */
-public static final List<String> NO_WRITES = List.of("--" + MIN_REPLICAS, "1");
+    /**
+     * Arguments that make a sharded server refuse writes until it joins, because it has no replica before. Clients can find it earlier, and it
+     * is removed if newer data turns up. No Service leads to a standalone server at that time.
+     */
+    public static final List<String> NO_WRITES = List.of("--" + MIN_REPLICAS, "1");
 
-/** The server's own values. */
+    /** The server's own values. */
     private static final Map<String, String> USUAL = Map.of(
-            ServerConfig.ON_FAILED_COMMAND, "ignore", CRASH_LOG, "yes", EXIT_ON_PANIC, "no", POLICY, "noeviction", MIN_REPLICAS, "0");
+            ServerConfig.ON_FAILED_COMMAND,
+            "ignore",
+            CRASH_LOG,
+            "yes",
+            EXIT_ON_PANIC,
+            "no",
+            POLICY,
+            "noeviction",
+            MIN_REPLICAS,
+            "0");
 
     /** The directives that are set back after the load. */
     public static final Set<String> NAMES = USUAL.keySet();
@@ -64,6 +73,18 @@ public static final List<String> NO_WRITES = List.of("--" + MIN_REPLICAS, "1");
                 .toList();
     }
 
+    /** True if a server without replicas that reports these directives takes no writes. */
+    public static boolean refusesWrites(Map<String, String> told) {
+        Map<String, String> values = byName(told);
+        return !values.getOrDefault(MIN_REPLICAS, "0").equals("0") && !"0".equals(values.get("min-replicas-max-lag"));
+    }
+
+    private static Map<String, String> byName(Map<String, String> directives) {
+        SortedMap<String, String> values = new TreeMap<>();
+        directives.forEach((name, value) -> values.put(Directive.nameOf(name), value));
+        return values;
+    }
+
     /** True if servers of this version put the keys of a transaction into wrong slots when they load it (valkey-io/valkey issue 2995). */
     public static boolean duplicatesKeys(ClusterSpec spec, ServerVersion version) {
         return !spec.reach().isStandalone() && version.major() == 9 && version.minor() == 0 && version.patch() < 2;
@@ -77,9 +98,9 @@ public static final List<String> NO_WRITES = List.of("--" + MIN_REPLICAS, "1");
      */
     public static SortedMap<String, String> afterwards(Map<String, String> told, Map<String, String> users) {
         SortedMap<String, String> forLoad = new TreeMap<>(STRICT);
-        forLoad.putAll(KEEP_KEYS); forLoad.put(MIN_REPLICAS, NO_WRITES.getLast());
-SortedMap<String, String> chosen = new TreeMap<>();
-users.forEach((name, value) -> chosen.put(Directive.nameOf(name), value));
+        forLoad.putAll(KEEP_KEYS);
+        forLoad.put(MIN_REPLICAS, NO_WRITES.getLast());
+        Map<String, String> chosen = byName(users);
         SortedMap<String, String> changes = new TreeMap<>();
         USUAL.forEach((name, usual) -> {
             String wanted = Spelling.forCommand(chosen.getOrDefault(name, usual));

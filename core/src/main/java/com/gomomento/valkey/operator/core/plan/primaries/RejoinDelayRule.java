@@ -56,7 +56,8 @@ public final class RejoinDelayRule implements Rule.Repair {
                 && situation.shards().size() <= MOST_SHARDS
                 && !situation.slotsMove()
                 && situation.members().values().stream().noneMatch(Member::unheard)
-                && Succession.voters(primary).size() <= MOST_SHARDS && knowsAllOwners(primary, situation)
+                && Succession.voters(primary).size() <= MOST_SHARDS
+                && knowsAllOwners(primary, situation)
                 && !hasUsersTimeout(primary, situation);
     }
 

@@ -53,7 +53,7 @@ public final class Draft {
     private final VolumeDraft volumes = new VolumeDraft();
     private final ReshardingDraft resharding = new ReshardingDraft();
     private SlotSet givenUp = SlotSet.EMPTY;
-private boolean losesData;
+    private final List<String> newLosses = new ArrayList<>();
     private boolean disrupts;
     private String disruption = "the previous failover";
     private Instant wakeAt;
@@ -186,13 +186,22 @@ private boolean losesData;
     }
 
     /** Any rule may note that data is gone for good. DataLoss shows {@code sentence} in a condition, and BackupHealth stores the time. */
-    public void lost(String sentence) { losesData = true; explainLoss(sentence); }
+    public void lost(String sentence) {
+        newLosses.add(sentence);
+        explainLoss(sentence);
+    }
 
-/** Adds a sentence about an earlier loss to the condition. The time of that loss stays. */
-public void explainLoss(String sentence) { losses.add(sentence); }
+    /** Adds a sentence about an earlier loss to the condition. The time of that loss stays. */
+    public void explainLoss(String sentence) {
+        losses.add(sentence);
+    }
 
-/** True if this plan finds data lost, or gives slots up. */
-public boolean losesData() { return losesData || !givenUp().isEmpty() || !fill().lost().isEmpty(); }
+    /** True if this plan gives slots up, or finds a loss that the published message lacks. A rule may repeat its sentence in each plan. */
+    public boolean losesData(String published) {
+        return !newLosses.stream().allMatch(published::contains)
+                || !givenUp().isEmpty()
+                || !fill().lost().isEmpty();
+    }
 
     public List<String> losses() {
         return losses;

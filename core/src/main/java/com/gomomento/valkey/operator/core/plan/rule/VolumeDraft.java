@@ -19,7 +19,6 @@ public final class VolumeDraft {
     private boolean inherits;
     private boolean moveWaits;
     private boolean roomKept;
-    
 
     /** RecoveryRule notes that a shard's data is loading from a volume, or waits there. Rules that create members, promote, or assign slots read it. */
     public void recover(ShardId shard) {
@@ -45,8 +44,6 @@ public final class VolumeDraft {
     public boolean recovers() {
         return inherits || !recovering.isEmpty();
     }
-
-    
 
     /** RecoveryRule notes that a shard needs room to come back, so that MembershipRule and RollRule create no pod that would take it. */
     public void keepRoomFree() {

@@ -1,10 +1,10 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
-import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Unreachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -47,19 +47,23 @@ public final class UnreachablePrimary {
     private static boolean isLongGone(Member primary, Situation situation) {
         Duration silence = situation.spec().failover().beforeTakeover();
         boolean wasHeard = situation.ledger().memory().containsKey(primary.name());
-// A replica counts anew when its link times out after a minute, which is just when the next operator starts.
-Duration missed = dropsPackets(primary) ? silence : PATIENCE.plus(silence);
+        // A replica counts anew when its link times out after a minute, which is just when the next operator starts.
+        Duration missed =
+                dropsPackets(primary) && situation.isOnUnreadyMachine(primary) ? silence : PATIENCE.plus(silence);
         return !wasHeard
                 && primary.pod()
                         .flatMap(PodView::unreadySince)
                         .filter(since -> !situation.isRecent(since, silence))
                         .isPresent()
                 && followers(primary, situation).stream()
-                        .allMatch(replica -> missedSeconds(replica.answer().orElseThrow())
-                                >= missed.toSeconds()); }
+                        .allMatch(replica -> missedSeconds(replica.answer().orElseThrow()) >= missed.toSeconds());
+    }
 
-private static boolean dropsPackets(Member primary) {
-return primary.report() instanceof Unreachable silence && silence.reason() == Unreachable.Reason.TIMEOUT && !silence.equals(Unreachable.OPERATOR_LATE); }
+    private static boolean dropsPackets(Member primary) {
+        return primary.report() instanceof Unreachable silence
+                && silence.reason() == Unreachable.Reason.TIMEOUT
+                && !silence.equals(Unreachable.OPERATOR_LATE);
+    }
 
     private static long missedSeconds(Reachable replica) {
         long down =

@@ -44,7 +44,9 @@ final class BackupHealth {
             return Optional.empty();
         }
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
-        boolean loses = draft.losesData() && !draft.fill().isBootstrapping();
+        String told =
+                situation.cluster().published().flatMap(ClusterStatus::loss).orElse("");
+        boolean loses = draft.losesData(told) && !draft.fill().isBootstrapping();
         // The backups from before a restore are the way to undo it.
         loses |= Filling.of(situation).flatMap(Fill::inPlace).isPresent()
                 && !draft.fill().replacesAllKeys();

@@ -92,22 +92,30 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
     Optional<String> lackOfMemory(Member member, Reachable server) {
         return Optional.of("its data needs "
                         + MemoryFit.mebibytes(server.memory().usedBytes()) + ", and it would evict keys down to "
-                        + MemoryFit.mebibytes(room(member, server, situation)) + "; raise resources.memory or maxmemory, or "
+                        + MemoryFit.mebibytes(room(member, server, situation))
+                        + "; raise resources.memory or maxmemory, or "
                         + offer("and evict them"))
                 .filter(_ -> wouldEvict(member, server) && !isAccepted(volume, situation));
     }
 
     /** Reports what a load has lost. Returns what has to happen before the server joins, as a clause. */
-Optional<String> finish(Member member, Reachable server, Outage outage) {
-boolean waits = (skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage);
-return waits ? Optional.of("the other volumes of the shard are marked as skipped") : Optional.empty(); }
+    Optional<String> finish(Member member, Reachable server, Outage outage) {
+        boolean waits = (skipped(server) > 0 || wouldEvict(member, server)) && !keepsOthers(server, outage);
+        return waits ? Optional.of("the other volumes of the shard are marked as skipped") : Optional.empty();
+    }
 
-/** Returns the command that gives a server its usual directives, with which it takes writes. Empty if it has them. */
-static Optional<ValkeyAction> usualDirectives(Member member, Reachable server, Situation situation) {
-SortedMap<String, String> changes = LoadDirectives.afterwards(server.directives(), usersDirectives(member, situation));
-if (changes.containsKey(LoadDirectives.POLICY) && room(member, server, situation) > server.memory().maxBytes()) {
-changes.put("maxmemory", Long.toString(room(member, server, situation))); }
-return changes.isEmpty() ? Optional.empty() : Optional.of(new ValkeyAction.SetDirectives(member.name(), server.id(), changes)); }
+    /** Returns the command that gives a server its usual directives, with which it takes writes. Empty if it has them. */
+    static Optional<ValkeyAction> usualDirectives(Member member, Reachable server, Situation situation) {
+        SortedMap<String, String> changes =
+                LoadDirectives.afterwards(server.directives(), usersDirectives(member, situation));
+        if (changes.containsKey(LoadDirectives.POLICY)
+                && room(member, server, situation) > server.memory().maxBytes()) {
+            changes.put("maxmemory", Long.toString(room(member, server, situation)));
+        }
+        return changes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ValkeyAction.SetDirectives(member.name(), server.id(), changes));
+    }
 
     /** Reports the loss, and returns true once the other volumes are safe from deletion. */
     private boolean keepsOthers(Reachable server, Outage outage) {

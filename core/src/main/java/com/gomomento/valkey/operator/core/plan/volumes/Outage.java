@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -171,7 +172,9 @@ record Outage(
         }
         long epoch = VolumeNotesRule.position(replica, false).epoch();
         return shard.members().stream()
-                .filter(member -> isStarting(member, situation) && member.report() instanceof Reachable)
+                .filter(member -> isStarting(member, situation)
+                        && member.report() instanceof Reachable server
+                        && !LoadDirectives.refusesWrites(server.directives()))
                 .flatMap(member -> situation.cluster().volumes().of(member).stream())
                 .filter(volume -> VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED)
                 .flatMap(volume -> VolumeNotes.position(volume).stream())

@@ -133,7 +133,8 @@ public final class RecoveryRule implements Rule.Repair {
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, draft));
-                StrayVolumes.noteSlotsLeft(outage, start, draft); LastPod.noteReader(best.volume(), situation, draft);
+                StrayVolumes.noteSlotsLeft(outage, start, draft);
+                LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
             });
         }
@@ -174,9 +175,11 @@ public final class RecoveryRule implements Rule.Repair {
                 .or(() -> Optional.of("no replica tries to reach a dead primary any more")
                         .filter(_ -> NewMembers.addressIsWatched(situation, draft)))
                 .or(() -> Optional.of("the PersistentVolumeClaims say which was the last primary's")
-                        .filter(_ -> outage.own().stream()
-                                .anyMatch(candidate -> PrimaryEndpointSlice.correction(candidate.volume(), situation)
-                                        .isPresent())));
+                        .filter(_ -> StrayVolumes.lacksNote(outage, start)
+                                || outage.own().stream()
+                                        .anyMatch(candidate -> PrimaryEndpointSlice.correction(
+                                                        candidate.volume(), situation)
+                                                .isPresent())));
         draft.because(
                 Reason.Kind.UNSERVED,
                 "starting shard " + shard.id().index() + " from volume " + start.volume() + spec.words(),

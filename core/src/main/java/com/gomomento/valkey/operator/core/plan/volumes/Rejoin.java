@@ -80,15 +80,20 @@ final class Rejoin {
                             its -> new LoadCheck(its, situation, draft).finish(member, answer, outage))
                     .or(() -> obstacle(member, outage, situation));
             Optional<ValkeyAction> directives = LoadCheck.usualDirectives(member, answer, situation);
-draft.because(Reason.Kind.UNSERVED, words, obstacle.or(() -> directives.map(_ -> "it has its usual directives")));
-if (obstacle.isEmpty() && !SmallerSide.mustWait(situation, draft)) {
-draft.act(directives.orElseGet(() -> join(member, answer, situation))); } } }
+            draft.because(
+                    Reason.Kind.UNSERVED, words, obstacle.or(() -> directives.map(_ -> "it has its usual directives")));
+            if (obstacle.isEmpty() && !SmallerSide.mustWait(situation, draft)) {
+                draft.act(directives.orElseGet(() -> join(member, answer, situation)));
+            }
+        }
+    }
 
-private static ValkeyAction join(Member member, Reachable answer, Situation situation) {
-long epoch = member.start().orElseThrow().position().epoch();
-return situation.spec().isStandalone()
-? new ValkeyAction.ClaimSlots(member.name(), answer.id(), SlotSet.ALL, new ConfigEpoch(epoch))
-: new ValkeyAction.Forget(member.name(), answer.id(), Start.PLACEHOLDER, Optional.empty(), true); }
+    private static ValkeyAction join(Member member, Reachable answer, Situation situation) {
+        long epoch = member.start().orElseThrow().position().epoch();
+        return situation.spec().isStandalone()
+                ? new ValkeyAction.ClaimSlots(member.name(), answer.id(), SlotSet.ALL, new ConfigEpoch(epoch))
+                : new ValkeyAction.Forget(member.name(), answer.id(), Start.PLACEHOLDER, Optional.empty(), true);
+    }
 
     /** Returns the end of a sentence with the command that gives the volume up. It is empty while the operator has a better way. */
     private static Optional<String> offer(

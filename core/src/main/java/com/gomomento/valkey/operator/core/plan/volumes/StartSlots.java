@@ -54,19 +54,27 @@ final class StartSlots {
                     || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
         }
 
-/** True if this is another primary of the volume's shard, and slots were open between the two. See {@link StrayVolumes}. */
-boolean mergesWith(CandidateVolume mate) {
-return shard.equals(mate.volume().shard()) && position.role() == Role.PRIMARY && StrayVolumes.wasMerging(mate, position.id(), open); }
+        /** True if this is another primary of the volume's shard, and slots were open between the two. See {@link StrayVolumes}. */
+        boolean mergesWith(CandidateVolume mate) {
+            return shard.equals(mate.volume().shard())
+                    && position.role() == Role.PRIMARY
+                    && StrayVolumes.wasMerging(mate, position.id(), open);
+        }
 
-/** True if a replica's files have only slots of this owner. Somebody had made it follow this shard, so its open slots are not its own. */
-boolean wasFollowedBy(CandidateVolume stray) {
-return !stray.led() && stray.nodes().isPresent() && !stray.slots().isEmpty() && outranks(stray) && position.slots().containsAll(stray.slots()); }
+        /** True if a replica's files have only slots of this owner. Somebody had made it follow this shard, so its open slots are not its own. */
+        boolean wasFollowedBy(CandidateVolume stray) {
+            return !stray.led()
+                    && stray.nodes().isPresent()
+                    && !stray.slots().isEmpty()
+                    && outranks(stray)
+                    && position.slots().containsAll(stray.slots());
+        }
     }
 
     private final boolean standalone;
     private final Optional<Fill> fill;
     private final List<Owner> owners = new ArrayList<>();
-private final List<Owner> secondPrimaries = new ArrayList<>();
+    private final List<Owner> secondPrimaries = new ArrayList<>();
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
     private final Map<ShardId, List<OpenSlot>> noted = new HashMap<>();
@@ -96,8 +104,10 @@ private final List<Owner> secondPrimaries = new ArrayList<>();
                     .or(() -> outage.best().flatMap(CandidateVolume::position))
                     .ifPresent(lead -> leads.put(outage.shard(), lead.id()));
             highest = Math.max(highest, begun.map(Start::currentEpoch).orElse(0L));
-            StrayVolumes.secondPrimaries(outage).forEach(second -> secondPrimaries.add(new Owner(outage.shard(), second.position().orElseThrow(), false, false, second.openSlots())));
-for (CandidateVolume candidate : outage.candidates()) {
+            StrayVolumes.secondPrimaries(outage)
+                    .forEach(second -> secondPrimaries.add(new Owner(
+                            outage.shard(), second.position().orElseThrow(), false, false, second.openSlots())));
+            for (CandidateVolume candidate : outage.candidates()) {
                 candidate.position().ifPresent(position -> shards.put(position.id(), outage.shard()));
                 highest = Math.max(
                         highest,
@@ -143,12 +153,18 @@ for (CandidateVolume candidate : outage.candidates()) {
         ShardId shard = best.volume().shard();
         List<Owner> others =
                 owners.stream().filter(owner -> !owner.shard().equals(shard)).toList();
-        if (others.stream().anyMatch(owner -> owner.wasFollowedBy(best))) { return Optional.empty(); }
-List<Owner> merging = Stream.concat(owners.stream(), secondPrimaries.stream()).filter(owner -> owner.mergesWith(best)).toList();
-List<Owner> rivals = Stream.concat(others.stream(), merging.stream()).toList();
-SlotSet claimed = union(rivals.stream());
-SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
-Collection<OpenSlot> marks = marks(best, others, merging);
+        if (others.stream()
+                .anyMatch(owner -> owner.wasFollowedBy(best)
+                        && openTowards(shard, owner).findAny().isEmpty())) {
+            return Optional.empty();
+        }
+        List<Owner> merging = Stream.concat(owners.stream(), secondPrimaries.stream())
+                .filter(owner -> owner.mergesWith(best))
+                .toList();
+        List<Owner> rivals = Stream.concat(others.stream(), merging.stream()).toList();
+        SlotSet claimed = union(rivals.stream());
+        SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
+        Collection<OpenSlot> marks = marks(best, others, merging);
         // The source has given these slots up, and the target had not yet saved that it owns them.
         SlotSet arrived = SlotSet.union(marks.stream()
                         .filter(open -> !open.outgoing())
@@ -204,8 +220,7 @@ Collection<OpenSlot> marks = marks(best, others, merging);
         SortedMap<Integer, OpenSlot> marks = new TreeMap<>();
         for (Owner other : others) {
             NodeId lead = leads.getOrDefault(other.shard(), other.position().id());
-            withNoted(other.shard(), other.open()).stream()
-                    .filter(open -> shard.equals(shards.get(open.peer())))
+            openTowards(shard, other)
                     .forEach(open -> marks.put(open.slot(), new OpenSlot(open.slot(), !open.outgoing(), lead)));
         }
         for (OpenSlot open : withNoted(shard, best.openSlots())) {
@@ -216,10 +231,20 @@ Collection<OpenSlot> marks = marks(best, others, merging);
             }
         }
         for (Owner mate : merging) {
-NodeId id = mate.position().id();
-mate.open().stream().filter(open -> open.peer().equals(best.position().orElseThrow().id())).forEach(open -> marks.put(open.slot(), new OpenSlot(open.slot(), !open.outgoing(), id)));
-best.openSlots().stream().filter(open -> open.peer().equals(id)).forEach(open -> marks.put(open.slot(), open)); }
-return marks.values();
+            NodeId id = mate.position().id();
+            mate.open().stream()
+                    .filter(open ->
+                            open.peer().equals(best.position().orElseThrow().id()))
+                    .forEach(open -> marks.put(open.slot(), new OpenSlot(open.slot(), !open.outgoing(), id)));
+            best.openSlots().stream()
+                    .filter(open -> open.peer().equals(id))
+                    .forEach(open -> marks.put(open.slot(), open));
+        }
+        return marks.values();
+    }
+
+    private Stream<OpenSlot> openTowards(ShardId shard, Owner other) {
+        return withNoted(other.shard(), other.open()).stream().filter(open -> shard.equals(shards.get(open.peer())));
     }
 
     private List<OpenSlot> withNoted(ShardId shard, List<OpenSlot> open) {

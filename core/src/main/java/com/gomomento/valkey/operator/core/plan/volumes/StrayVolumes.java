@@ -1,14 +1,14 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.volume.Start;
-import com.gomomento.valkey.operator.core.volume.Position;
-import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
@@ -44,24 +44,50 @@ final class StrayVolumes {
     }
 
     /** Returns the volumes of the primaries that have served other slots beside the server of the best volume. They start after it. */
-static List<CandidateVolume> secondPrimaries(Outage outage) {
-return outage.nodesOfPrimary().stream().flatMap(first -> outage.own().stream()
-.filter(other -> other.isOfPrimary() && other.nodes().isPresent() && !other.slots().isEmpty())
-.filter(other -> !other.slots().intersects(first.position().slots()) || wasMerging(other, first.position().id(), first.openSlots()))).toList(); }
+    static List<CandidateVolume> secondPrimaries(Outage outage) {
+        return outage.nodesOfPrimary().stream()
+                .flatMap(first -> outage.own().stream()
+                        .filter(other -> other.isOfPrimary()
+                                && other.nodes().isPresent()
+                                && !other.slots().isEmpty())
+                        .filter(other ->
+                                !other.slots().intersects(first.position().slots())
+                                        || wasMerging(other, first.position().id(), first.openSlots())))
+                .toList();
+    }
 
-/** True if slots were open between a primary's volume and the server with this id and these open slots. */
-static boolean wasMerging(CandidateVolume one, NodeId other, List<OpenSlot> openAtOther) {
-return one.led() && (one.openSlots().stream().map(OpenSlot::peer).anyMatch(other::equals)
-|| openAtOther.stream().map(OpenSlot::peer).anyMatch(one.position().orElseThrow().id()::equals)); }
+    /** True if slots were open between a primary's volume and the server with this id and these open slots. */
+    static boolean wasMerging(CandidateVolume one, NodeId other, List<OpenSlot> openAtOther) {
+        return one.led()
+                && (one.openSlots().stream().map(OpenSlot::peer).anyMatch(other::equals)
+                        || openAtOther.stream()
+                                .map(OpenSlot::peer)
+                                .anyMatch(one.position().orElseThrow().id()::equals));
+    }
 
-/** Notes which slots a start leaves to the second primaries. Their notes may be from before a move, and {@link #isDisplaced} reads those. */
-static void noteSlotsLeft(Outage outage, Start start, Draft draft) {
-for (CandidateVolume second : secondPrimaries(outage)) {
-Position read = second.position().orElseThrow();
-Position left = new Position(read.id(), read.role(), read.epoch(), read.slots().minus(start.position().slots()));
-draft.volumes().note(second.volume(), VolumeNotes.POSITION, VolumeNotes.text(left)); } }
+    /** Notes which slots a start leaves to the second primaries. Their notes may be from before a move, and {@link #isDisplaced} reads those. */
+    static void noteSlotsLeft(Outage outage, Start start, Draft draft) {
+        for (CandidateVolume second : secondPrimaries(outage)) {
+            Position read = second.position().orElseThrow();
+            Position left = new Position(
+                    read.id(),
+                    read.role(),
+                    read.epoch(),
+                    read.slots().minus(start.position().slots()));
+            draft.volumes().note(second.volume(), VolumeNotes.POSITION, VolumeNotes.text(left));
+        }
+    }
 
-private static boolean isAbandoned(SlotSet slots, Situation situation) {
+    /** True if the note of a second primary still has slots of this start. Its volume would then count as superseded. */
+    static boolean lacksNote(Outage outage, Start start) {
+        return secondPrimaries(outage).stream()
+                .anyMatch(second -> VolumeNotes.position(second.volume())
+                        .filter(noted -> noted.role() == Role.PRIMARY
+                                && !noted.slots().intersects(start.position().slots()))
+                        .isEmpty());
+    }
+
+    private static boolean isAbandoned(SlotSet slots, Situation situation) {
         return !slots.isEmpty()
                 && !slots.intersects(situation.missing().servedInAll())
                 && situation.live().stream()

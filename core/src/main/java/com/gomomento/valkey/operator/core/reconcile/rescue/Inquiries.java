@@ -35,7 +35,13 @@ public final class Inquiries {
     record Finding(Suspicion suspicion, Inquiry.Verdict verdict, Duration silence) {}
 
     /** A cluster's pods on a Kubernetes node that has been silent for this long, and may not be lost. So many other clusters share it. */
-    record Part(Suspicion suspicion, Duration silence, int others) {}
+    record Part(Suspicion suspicion, Duration silence, int others) {
+
+        /** True once the silence is long enough for a takeover. */
+        boolean isDue() {
+            return silence.compareTo(suspicion.policy().beforeTakeover()) >= 0;
+        }
+    }
 
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
@@ -131,11 +137,12 @@ public final class Inquiries {
     }
 
     /** See {@link Inquiry#noteWaiting}. */
-synchronized int noteWaiting(Suspicion suspicion, boolean waits) {
-Inquiry inquiry = byMachine.get(suspicion.machine());
-return inquiry == null ? 0 : inquiry.noteWaiting(suspicion.cluster(), waits); }
+    synchronized int noteWaiting(Suspicion suspicion, boolean waits) {
+        Inquiry inquiry = byMachine.get(suspicion.machine());
+        return inquiry == null ? 0 : inquiry.noteWaiting(suspicion.cluster(), waits);
+    }
 
-/** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
+    /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {
         List<Finding> findings = new ArrayList<>();
         for (Inquiry inquiry : byMachine.values()) {

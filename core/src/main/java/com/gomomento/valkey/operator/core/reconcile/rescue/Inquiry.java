@@ -55,10 +55,10 @@ final class Inquiry {
     /** The verdict for which each cluster was last woken. */
     private final Map<ClusterKey, Verdict> told = new HashMap<>();
 
-    /** The clusters whose last step has not waited for a failover. */
-private final Set<ClusterKey> done = new HashSet<>();
+    /** The clusters whose last step has not waited for a failover that was due. */
+    private final Set<ClusterKey> done = new HashSet<>();
 
-private boolean kubeletSilent;
+    private boolean kubeletSilent;
     private int knocks;
     private Instant lastKnock = Instant.EPOCH;
 
@@ -104,12 +104,20 @@ private boolean kubeletSilent;
 
     void remove(ClusterKey cluster) {
         suspicions.remove(cluster);
-        told.remove(cluster); knockedAt.remove(cluster); done.remove(cluster); }
+        told.remove(cluster);
+        knockedAt.remove(cluster);
+        done.remove(cluster);
+    }
 
-/** Notes whether a cluster waits for its failover, and returns how many clusters do. */
-int noteWaiting(ClusterKey cluster, boolean waits) {
-if (waits) { done.remove(cluster); } else if (suspicions.containsKey(cluster)) { done.add(cluster); }
-return suspicions.size() - done.size(); }
+    /** Notes whether a cluster waits for its failover, and returns how many clusters do. */
+    int noteWaiting(ClusterKey cluster, boolean waits) {
+        if (waits) {
+            done.remove(cluster);
+        } else if (suspicions.containsKey(cluster)) {
+            done.add(cluster);
+        }
+        return suspicions.size() - done.size();
+    }
 
     /** Returns how many other clusters are in the inquiry; 0 until this cluster's own pods have left a knock unanswered. */
     int others(ClusterKey cluster) {

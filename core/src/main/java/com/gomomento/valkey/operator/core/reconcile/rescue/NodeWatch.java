@@ -120,12 +120,16 @@ public final class NodeWatch {
     /** Returns the part of the plan that can't wait while other clusters need a failover, too; empty if the whole plan runs. */
     public Optional<Plan> urgentPart(Plan plan, Observation seen) {
         Optional<Plan> givingWay = Optional.empty();
-for (Inquiries.Part part : inquiries.map(running -> running.shared(key, clock.instant())).orElse(List.of())) {
-Optional<Plan> failover = Triage.of(plan, seen, part);
-int waiting = inquiries.orElseThrow().noteWaiting(part.suspicion(), failover.isPresent());
-if (failover.isPresent()) { return failover; }
-givingWay = givingWay.or(() -> Triage.afterFailover(plan, part, waiting)); }
-return givingWay;
+        for (Inquiries.Part part :
+                inquiries.map(running -> running.shared(key, clock.instant())).orElse(List.of())) {
+            Optional<Plan> failover = Triage.of(plan, seen, part);
+            int waiting = inquiries.orElseThrow().noteWaiting(part.suspicion(), failover.isPresent() && part.isDue());
+            if (failover.isPresent()) {
+                return failover;
+            }
+            givingWay = givingWay.or(() -> Triage.afterFailover(plan, part, waiting));
+        }
+        return givingWay;
     }
 
     List<Inquiries.Finding> findings() {

@@ -1,17 +1,16 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
-import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.plan.ClientAction;
-import java.util.function.Predicate;
-import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Plan;
+import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
@@ -20,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Cuts a plan down to its failover while many clusters lose their primaries with one Kubernetes node. Each failover needs two calls to the
@@ -41,12 +41,12 @@ final class Triage {
     private static final Duration POLL = Duration.ofMillis(500);
 
     /** The looks of a hundred clusters must leave the operator time for their failovers. */
-private static final Duration POLL_FOR_EACH_OTHER = Duration.ofMillis(20);
+    private static final Duration POLL_FOR_EACH_OTHER = Duration.ofMillis(20);
 
-/** Fewer failovers hardly wait for the repairs of other clusters. */
-private static final int CROWD = 3;
+    /** Fewer failovers hardly wait for the repairs of other clusters. */
+    private static final int CROWD = 3;
 
-private Triage() {}
+    private Triage() {}
 
     /** Returns the part of the plan to run now; empty if the whole plan runs. */
     static Optional<Plan> of(Plan plan, Observation seen, Inquiries.Part part) {
@@ -65,23 +65,37 @@ private Triage() {}
         if (part.silence().compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : gathering)) >= 0) {
             return Optional.empty();
         }
-        return Optional.of(cut(plan, part, action -> isFailover(action, suspicion))); }
+        return Optional.of(cut(plan, part.isDue() ? 0 : part.others() - 1, action -> isFailover(action, suspicion)));
+    }
 
-/** Like {@link #of}, for a cluster that serves again while so many others still wait. Its new pod alone would take a dozen calls. */
-static Optional<Plan> afterFailover(Plan plan, Inquiries.Part part, int waiting) {
-boolean givesWay = waiting >= CROWD
-&& part.silence().compareTo(part.suspicion().policy().beforeTakeover().plus(LONGEST)) < 0
-&& plan.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.UNSERVED);
-return givesWay ? Optional.of(cut(plan, part, Triage::leadsWriters)) : Optional.empty(); }
+    /** Like {@link #of}, for a cluster that serves again while so many others still wait. Its new pod alone would take a dozen calls. */
+    static Optional<Plan> afterFailover(Plan plan, Inquiries.Part part, int waiting) {
+        boolean givesWay = waiting >= CROWD
+                && part.silence()
+                                .compareTo(part.suspicion()
+                                        .policy()
+                                        .beforeTakeover()
+                                        .plus(LONGEST))
+                        < 0
+                && plan.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.UNSERVED);
+        return givesWay ? Optional.of(cut(plan, waiting, Triage::leadsWriters)) : Optional.empty();
+    }
 
-private static boolean leadsWriters(Action action) {
-return action instanceof ClientAction write && write.object() instanceof ClientObject.EndpointSlice slice && slice.service() != ServiceName.REPLICAS; }
+    private static boolean leadsWriters(Action action) {
+        return action instanceof ClientAction write
+                && write.object() instanceof ClientObject.EndpointSlice slice
+                && slice.service() != ServiceName.REPLICAS;
+    }
 
-private static Plan cut(Plan plan, Inquiries.Part part, Predicate<Action> isUrgent) {
-// Commands cost the API server nothing, and volumes must note an heir before it is promoted.
-List<Action> urgent = plan.actions().stream().filter(isUrgent.or(action -> action instanceof ValkeyAction || action instanceof VolumeAction)).toList();
-Duration again = Collections.min(List.of(POLL, plan.requeueAfter())).plus(POLL_FOR_EACH_OTHER.multipliedBy(urgent.isEmpty() ? part.others() - 1L : 0));
-return new Plan(urgent, plan.status(), again, plan.reasons(), plan.events(), plan.ledger(), plan.nextSteps()); }
+    private static Plan cut(Plan plan, int others, Predicate<Action> isUrgent) {
+        // Commands cost the API server nothing, and volumes must note an heir before it is promoted.
+        List<Action> urgent = plan.actions().stream()
+                .filter(isUrgent.or(action -> action instanceof ValkeyAction || action instanceof VolumeAction))
+                .toList();
+        Duration again = Collections.min(List.of(POLL, plan.requeueAfter()))
+                .plus(POLL_FOR_EACH_OTHER.multipliedBy(urgent.isEmpty() ? others : 0));
+        return new Plan(urgent, plan.status(), again, plan.reasons(), plan.events(), plan.ledger(), plan.nextSteps());
+    }
 
     private static boolean isOfShard(NodeName name, Suspicion suspicion, Observation seen) {
         PodView pod = seen.kubernetes().pods().get(name);

@@ -23,9 +23,11 @@ class TriageTest {
 
     private int others = 1;
 
-    private Optional<Plan> after(int seconds) { return Triage.of(scene.plan(), scene.observation(), part(seconds)); }
+    private Optional<Plan> after(int seconds) {
+        return Triage.of(scene.plan(), scene.observation(), part(seconds));
+    }
 
-private Inquiries.Part part(int seconds) {
+    private Inquiries.Part part(int seconds) {
         Observation seen = scene.observation();
         Target server = new Target(primary.name, primary.ip, 6379, SecretText.of("secret"));
         Suspicion suspicion = Suspicion.of(Scene.KEY, FailoverPolicy.DEFAULT, seen.kubernetes(), primary.name, server)
@@ -74,23 +76,24 @@ private Inquiries.Part part(int seconds) {
         assertThat(after(3)).isEmpty();
     }
 
-@Test
-void repairsWaitForACrowdOfFailoversButNotForEver() {
-primary.answers = false;
-replica.succeeds(primary, 9);
-Plan plan = scene.plan();
-assertThat(plan.actions()).anyMatch(KubernetesAction.class::isInstance);
+    @Test
+    void repairsWaitForACrowdOfFailoversButNotForEver() {
+        primary.answers = false;
+        replica.succeeds(primary, 9);
+        Plan plan = scene.plan();
+        assertThat(plan.actions()).anyMatch(KubernetesAction.class::isInstance);
 
-assertThat(Triage.afterFailover(plan, part(23), 3).orElseThrow().actions()).noneMatch(KubernetesAction.class::isInstance);
-assertThat(Triage.afterFailover(plan, part(23), 2)).isEmpty();
-assertThat(Triage.afterFailover(plan, part(24), 3)).isEmpty();
-}
+        assertThat(Triage.afterFailover(plan, part(23), 3).orElseThrow().actions())
+                .noneMatch(KubernetesAction.class::isInstance);
+        assertThat(Triage.afterFailover(plan, part(23), 2)).isEmpty();
+        assertThat(Triage.afterFailover(plan, part(24), 3)).isEmpty();
+    }
 
-@Test
-void aClusterThatDoesNotServeGivesNoWay() {
-primary.answers = false;
-replica.answers = false;
+    @Test
+    void aClusterThatDoesNotServeGivesNoWay() {
+        primary.answers = false;
+        replica.answers = false;
 
-assertThat(Triage.afterFailover(scene.plan(), part(5), 100)).isEmpty();
-}
+        assertThat(Triage.afterFailover(scene.plan(), part(5), 100)).isEmpty();
+    }
 }

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import java.util.stream.Stream;
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * S27: when a restore or an import turns Completed, the primaries have every key of its source. A process that ends after the operator's
@@ -158,9 +158,13 @@ public final class FilledCompletely extends Invariant {
     }
 
     private Stream<Roster.Instance> owners(String clusterUid, long name) {
-return truth().roster().existing(clusterUid).stream().filter(process -> process.server().ownSlots().contains((int) (name >>> 32))); }
+        return truth().roster().existing(clusterUid).stream()
+                .filter(process -> process.server().ownSlots().contains((int) (name >>> 32)));
+    }
 
-private long atOwner(String clusterUid, long name) { return owners(clusterUid, name).mapToLong(process -> process.server().keys().getOrDefault(name, 0L))
+    private long atOwner(String clusterUid, long name) {
+        return owners(clusterUid, name)
+                .mapToLong(process -> process.server().keys().getOrDefault(name, 0L))
                 .max()
                 .orElse(0);
     }
@@ -195,8 +199,9 @@ private long atOwner(String clusterUid, long name) { return owners(clusterUid, n
     }
 
     /** A replaced primary may outlive its pod, with keys that a restore has deleted since. */
-    private boolean isAtMember(String clusterUid, long name) { return owners(clusterUid, name).anyMatch(process -> process.server().keys().containsKey(name)
-                        && truth().podStays(process));
+    private boolean isAtMember(String clusterUid, long name) {
+        return owners(clusterUid, name)
+                .anyMatch(process -> process.server().keys().containsKey(name) && truth().podStays(process));
     }
 
     /** Checks at the end that no key is gone which a backup could have brought back. */

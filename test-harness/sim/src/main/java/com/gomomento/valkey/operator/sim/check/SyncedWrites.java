@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
@@ -165,8 +165,10 @@ public final class SyncedWrites {
                         && (!process.server().ownSlots().isEmpty()
                                 || !process.server().importing().isEmpty()))
                 .toList();
-owners.forEach(this::noteIfElectedInVain);
-List<Roster.Instance> primaries = owners.stream().filter(owner -> !electedInVain.contains(owner.podUid())).toList();
+        owners.forEach(this::noteIfElectedInVain);
+        List<Roster.Instance> primaries = owners.stream()
+                .filter(owner -> !electedInVain.contains(owner.podUid()))
+                .toList();
         for (Roster.Instance primary : primaries) {
             primary.server()
                     .keys()
@@ -213,7 +215,11 @@ List<Roster.Instance> primaries = owners.stream().filter(owner -> !electedInVain
     }
 
     private boolean wasNeverRouted(Roster.Instance promoted) {
-        return truth.clientObjects(promoted.clusterUid()).slice(ServiceName.PRIMARY).flatMap(ClientObject.EndpointSlice::term).filter(term -> term.number() < promoted.server().configEpoch()).isPresent();
+        return truth.clientObjects(promoted.clusterUid())
+                .slice(ServiceName.PRIMARY)
+                .flatMap(ClientObject.EndpointSlice::term)
+                .filter(term -> term.number() < promoted.server().configEpoch())
+                .isPresent();
     }
 
     /** A replica that was elected in vain may serve for a moment after the cut, until its kubelet hears that its pod is deleted. */

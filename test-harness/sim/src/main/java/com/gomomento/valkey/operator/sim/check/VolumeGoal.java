@@ -52,8 +52,9 @@ public final class VolumeGoal {
                 .or(() -> storage.flatMap(wanted -> fsync(truth, cluster, wanted)))
                 .or(() -> storage.flatMap(_ -> untriedImage(truth, cluster)))
                 .or(() -> truth.roster().existing(cluster.uid()).stream()
-                        .filter(process ->
-                                "panic".equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND)) || "1".equals(process.server().directives().get("min-replicas-to-write")))
+                        .filter(process -> "panic"
+                                        .equals(process.server().directives().get(ServerConfig.ON_FAILED_COMMAND))
+                                || "1".equals(process.server().directives().get("min-replicas-to-write")))
                         .findFirst()
                         .map(process -> process + " still has the directives with which it loaded its volume"));
     }

@@ -21,8 +21,10 @@ final class ClientPort {
             return redirection.get();
         }
         // Only servers without a replica get this directive here.
-if ("1".equals(server.directives().get(Configuration.MIN_REPLICAS))) { return Reply.error("NOREPLICAS Not enough good replicas to write."); }
-if (server.pausesWrites()) {
+        if ("1".equals(server.directives().get(Configuration.MIN_REPLICAS))) {
+            return Reply.error("NOREPLICAS Not enough good replicas to write.");
+        }
+        if (server.pausesWrites()) {
             return Reply.PAUSED;
         }
         if (server.persistence().filter(files -> files.disk().isFull()).isPresent()) {

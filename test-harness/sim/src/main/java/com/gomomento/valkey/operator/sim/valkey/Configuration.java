@@ -26,13 +26,14 @@ final class Configuration {
     private static final String POLICY = "maxmemory-policy";
     static final String NODE_TIMEOUT = "cluster-node-timeout";
     static final String MIN_REPLICAS = "min-replicas-to-write";
-static final String HOSTNAME = "cluster-announce-hostname";
+    static final String HOSTNAME = "cluster-announce-hostname";
 
     /** Directives that can be changed at run time, and the values that they accept. */
     private static final Map<String, Pattern> LIVE = Map.ofEntries(
             Map.entry(VolumeDirectives.FSYNC, Pattern.compile("always|everysec|no")),
             Map.entry(VolumeDirectives.REWRITE_FROM, Pattern.compile("\\d{1,18}")),
-            Map.entry(MIN_REPLICAS, Pattern.compile("[01]")), Map.entry("maxclients", Pattern.compile("\\d{1,9}")),
+            Map.entry(MIN_REPLICAS, Pattern.compile("[01]")),
+            Map.entry("maxclients", Pattern.compile("\\d{1,9}")),
             Map.entry(NODE_TIMEOUT, Pattern.compile("\\d{1,9}")),
             Map.entry(MAXMEMORY, Pattern.compile("\\d{1,18}")),
             Map.entry(POLICY, Pattern.compile("noeviction|(allkeys|volatile)-[a-z]+")),

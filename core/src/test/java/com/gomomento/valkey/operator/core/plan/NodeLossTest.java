@@ -1,5 +1,8 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import java.util.List;
+import java.util.Map;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +90,9 @@ class NodeLossTest {
         lost.frozen().ready = false;
         lost.unreadySince = Optional.of(scene.now.minusSeconds(15));
         replica.linkUp = false;
-        replica.downSeconds = 4;
+        replica.downSeconds = 4; assertNobodyIsGivenUp(scene);
+
+scene.machines.put(lost.machine, new Machine(Map.of(), List.of(new Machine.Taint("node.kubernetes.io/unreachable", "", "NoExecute"))));
         assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
 
         replica.downSeconds = 3;
@@ -95,11 +100,11 @@ class NodeLossTest {
     }
 
     @Test
-    void aNewOperatorDoesNotCountAnewIfKubernetesAndTheReplicaHaveLongMissedAHungPrimary() {
+    void aNewOperatorDoesNotCountAnewIfKubernetesAndTheReplicaHaveLongMissedThePrimary() {
         Scene scene = Scene.active(1, 1);
         SceneNode lost = scene.node(0, 0);
         SceneNode replica = scene.node(0, 1);
-        lost.hung().ready = false;
+        lost.frozen().ready = false;
         lost.unreadySince = Optional.of(scene.now.minusSeconds(10));
         replica.linkUp = false;
         replica.downSeconds = 34;

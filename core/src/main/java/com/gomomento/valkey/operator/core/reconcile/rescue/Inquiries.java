@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
+import java.util.Optional;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
@@ -37,11 +38,15 @@ public final class Inquiries {
     /** A cluster's pods on a Kubernetes node that has been silent for this long, and may not be lost. So many other clusters share it. */
     record Part(Suspicion suspicion, Duration silence, int others) {
 
-        /** True once the silence is long enough for a takeover. */
-        boolean isDue() {
-            return silence.compareTo(suspicion.policy().beforeTakeover()) >= 0;
-        }
-    }
+        /** Returns how much longer the silence must last for a takeover. */
+Duration untilDue() { return suspicion.policy().beforeTakeover().minus(silence); } }
+
+/**
+ * So many clusters wait for a failover on a Kubernetes node that has been silent for this long.
+ *
+ * @param hadPrimary false if the cluster that asks has had only replicas there
+ */
+record Queue(int waiting, Duration silence, boolean hadPrimary) {}
 
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
@@ -136,11 +141,13 @@ public final class Inquiries {
                 .toList();
     }
 
-    /** See {@link Inquiry#noteWaiting}. */
-    synchronized int noteWaiting(Suspicion suspicion, boolean waits) {
-        Inquiry inquiry = byMachine.get(suspicion.machine());
-        return inquiry == null ? 0 : inquiry.noteWaiting(suspicion.cluster(), waits);
-    }
+    /** Notes whether a cluster waits for its failover. */
+synchronized void noteWaiting(Suspicion suspicion, boolean waits) {
+Optional.ofNullable(byMachine.get(suspicion.machine())).ifPresent(inquiry -> inquiry.noteWaiting(suspicion.cluster(), waits)); }
+
+/** Returns the failovers that a Kubernetes node still needs; empty if there is no inquiry into it. */
+synchronized Optional<Queue> queueOn(String machine, ClusterKey cluster, Instant now) {
+return Optional.ofNullable(byMachine.get(machine)).map(inquiry -> new Queue(inquiry.waiting(), inquiry.silence(now), inquiry.suspicionOf(cluster).isPresent())); }
 
     /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {

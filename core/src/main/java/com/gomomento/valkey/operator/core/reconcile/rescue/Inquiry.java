@@ -55,7 +55,7 @@ final class Inquiry {
     /** The verdict for which each cluster was last woken. */
     private final Map<ClusterKey, Verdict> told = new HashMap<>();
 
-    /** The clusters whose last step has not waited for a failover that was due. */
+    /** The clusters whose last step has not waited for a failover that is near. */
     private final Set<ClusterKey> done = new HashSet<>();
 
     private boolean kubeletSilent;
@@ -109,15 +109,11 @@ final class Inquiry {
         done.remove(cluster);
     }
 
-    /** Notes whether a cluster waits for its failover, and returns how many clusters do. */
-    int noteWaiting(ClusterKey cluster, boolean waits) {
-        if (waits) {
-            done.remove(cluster);
-        } else if (suspicions.containsKey(cluster)) {
-            done.add(cluster);
-        }
-        return suspicions.size() - done.size();
-    }
+    void noteWaiting(ClusterKey cluster, boolean waits) {
+if (waits) { done.remove(cluster); } else if (suspicions.containsKey(cluster)) { done.add(cluster); } }
+
+/** Returns how many clusters wait for a failover. */
+int waiting() { return hasFoundSilence() ? suspicions.size() - done.size() : 0; }
 
     /** Returns how many other clusters are in the inquiry; 0 until this cluster's own pods have left a knock unanswered. */
     int others(ClusterKey cluster) {
@@ -212,7 +208,7 @@ final class Inquiry {
         if (credit + knocks >= knocksIn(suspicion.policy().beforeTakeover())) {
             return Verdict.TAKE_OVER;
         }
-        return credit + knocks >= knocksIn(suspicion.policy().beforeElection()) ? Verdict.ELECT : Verdict.NOTHING;
+        return suspicion.mayElect() && credit + knocks >= knocksIn(suspicion.policy().beforeElection()) ? Verdict.ELECT : Verdict.NOTHING;
     }
 
     /** Returns the clusters that may do something else than when they were last told, and notes them as told. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeName;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  * @param primary that primary's pod
  * @param pods all running pods of the cluster there
  * @param witnesses a pod on each other Kubernetes node that has a replica of a primary there
+ * @param mayElect false for a standalone cluster, whose steps have nothing to do before a takeover
  */
 record Suspicion(
         ClusterKey cluster,
@@ -29,7 +31,7 @@ record Suspicion(
         String machine,
         PodView primary,
         List<Target> pods,
-        SortedMap<String, NodeName> witnesses) {
+        SortedMap<String, NodeName> witnesses, boolean mayElect) {
 
     /** Returns the suspicion about a silent primary; empty if no replica runs elsewhere. {@code like} is any server of the cluster. */
     static Optional<Suspicion> of(
@@ -58,7 +60,7 @@ record Suspicion(
                 .toList();
         return witnesses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Suspicion(cluster, policy, machine, primary, pods, witnesses));
+                : Optional.of(new Suspicion(cluster, policy, machine, primary, pods, witnesses, like.mode() != ClusterMode.STANDALONE));
     }
 
     private static boolean runs(PodView pod) {

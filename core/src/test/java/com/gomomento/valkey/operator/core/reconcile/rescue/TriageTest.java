@@ -24,15 +24,11 @@ class TriageTest {
     private int others = 1;
 
     private Optional<Plan> after(int seconds) {
-        return Triage.of(scene.plan(), scene.observation(), part(seconds));
-    }
-
-    private Inquiries.Part part(int seconds) {
         Observation seen = scene.observation();
         Target server = new Target(primary.name, primary.ip, 6379, SecretText.of("secret"));
         Suspicion suspicion = Suspicion.of(Scene.KEY, FailoverPolicy.DEFAULT, seen.kubernetes(), primary.name, server)
                 .orElseThrow();
-        return new Inquiries.Part(suspicion, Duration.ofSeconds(seconds), others);
+        return Triage.of(scene.plan(), seen, new Inquiries.Part(suspicion, Duration.ofSeconds(seconds), others));
     }
 
     @Test
@@ -83,10 +79,10 @@ class TriageTest {
         Plan plan = scene.plan();
         assertThat(plan.actions()).anyMatch(KubernetesAction.class::isInstance);
 
-        assertThat(Triage.afterFailover(plan, part(23), 3).orElseThrow().actions())
+        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(19), true), plan).orElseThrow().actions())
                 .noneMatch(KubernetesAction.class::isInstance);
-        assertThat(Triage.afterFailover(plan, part(23), 2)).isEmpty();
-        assertThat(Triage.afterFailover(plan, part(24), 3)).isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(2, Duration.ofSeconds(19), true), plan)).isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(20), true), plan)).isEmpty();
     }
 
     @Test
@@ -94,6 +90,13 @@ class TriageTest {
         primary.answers = false;
         replica.answers = false;
 
-        assertThat(Triage.afterFailover(scene.plan(), part(5), 100)).isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(1), true), scene.plan())).isEmpty();
     }
+
+@Test
+void aClusterWithASilentReplicaStillProtectsItsPrimaryFromEvictions() {
+replica.answers = false;
+
+assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(3), false), scene.plan()).orElseThrow().actions()).singleElement().isInstanceOf(KubernetesAction.ApplyDisruptionBudget.class);
+}
 }

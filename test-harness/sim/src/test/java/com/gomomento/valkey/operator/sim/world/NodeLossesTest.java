@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.world;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
@@ -110,14 +111,14 @@ class NodeLossesTest {
         assertThat(promotion(1, shards, NodeLossesTest::kill).orElseThrow()).isBetween(least, most);
     }
 
-    @Test
-    void clustersThatLoseTheirPrimariesTogetherWriteNoStatusBeforeTheirFailovers() {
-        List<Scenario.ClusterPlan> clusters = Stream.of("a", "b", "c", "d")
+    /** The simulator takes one step at a time, so each cluster with a silent replica delays the others. */
+@ParameterizedTest @CsvSource({"4, 5800", "15, 24000"}) void clustersThatLoseTheirPrimariesTogetherWriteNoStatusBeforeTheirFailovers(int count, long most) {
+        List<Scenario.ClusterPlan> clusters = IntStream.range(0, count).mapToObj(number -> Character.toString('a' + number))
                 .map(name -> new Scenario.ClusterPlan(new ClusterKey("shop", name), "9.1.2", 1, 1, Reach.STANDALONE))
                 .toList();
         World world = new World(new Scenario(1, 1, 3, clusters, List.of(), OVER_AT), false);
         List<Stage> lost = new ArrayList<>();
-        List<Long> statuses = new ArrayList<>();
+        List<Long> statuses = new ArrayList<>(); List<Long> stillWaiting = new ArrayList<>();
         world.timeline().after(FAULT_AT, () -> {
             stages(world)
                     .collect(Collectors.groupingBy(
@@ -136,19 +137,20 @@ class NodeLossesTest {
                                         .name()
                                         .startsWith(change.object().key().name() + "-"))) {
                     statuses.add(world.timeline().nowMillis() - FAULT_AT);
+if (statuses.getLast() >= 4_000) { stillWaiting.add(lost.stream().filter(stage -> stage.server(stage.replica()).ownSlots().isEmpty()).count()); }
                 }
             });
         });
         world.timeline()
                 .after(
-                        FAULT_AT + 5_800,
+                        FAULT_AT + most,
                         () -> assertThat(lost)
                                 .allMatch(stage -> !stage.server(stage.replica())
                                         .ownSlots()
                                         .isEmpty()));
 
         assertThat(Course.run(world).violation()).isEmpty();
-        assertThat(lost).hasSizeGreaterThan(1);
+        assertThat(lost).hasSizeGreaterThan(1); assertThat(stillWaiting).isNotEmpty().allMatch(waiting -> waiting <= 2);
         assertThat(statuses).isNotEmpty().noneMatch(at -> at > 2_500 && at < 4_000);
     }
 

@@ -1,16 +1,16 @@
 package com.gomomento.valkey.operator.core.plan;
 
-import java.util.List;
-import java.util.Map;
-import com.gomomento.valkey.operator.core.observe.Machine;
 import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -90,9 +90,12 @@ class NodeLossTest {
         lost.frozen().ready = false;
         lost.unreadySince = Optional.of(scene.now.minusSeconds(15));
         replica.linkUp = false;
-        replica.downSeconds = 4; assertNobodyIsGivenUp(scene);
+        replica.downSeconds = 4;
+        assertNobodyIsGivenUp(scene);
 
-scene.machines.put(lost.machine, new Machine(Map.of(), List.of(new Machine.Taint("node.kubernetes.io/unreachable", "", "NoExecute"))));
+        scene.machines.put(
+                lost.machine,
+                new Machine(Map.of(), List.of(new Machine.Taint("node.kubernetes.io/unreachable", "", "NoExecute"))));
         assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(lost.name);
 
         replica.downSeconds = 3;

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
-import java.util.Optional;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
@@ -13,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -39,14 +39,17 @@ public final class Inquiries {
     record Part(Suspicion suspicion, Duration silence, int others) {
 
         /** Returns how much longer the silence must last for a takeover. */
-Duration untilDue() { return suspicion.policy().beforeTakeover().minus(silence); } }
+        Duration untilDue() {
+            return suspicion.policy().beforeTakeover().minus(silence);
+        }
+    }
 
-/**
- * So many clusters wait for a failover on a Kubernetes node that has been silent for this long.
- *
- * @param hadPrimary false if the cluster that asks has had only replicas there
- */
-record Queue(int waiting, Duration silence, boolean hadPrimary) {}
+    /**
+     * So many clusters wait for a failover on a Kubernetes node that has been silent for this long.
+     *
+     * @param hadPrimary false if the cluster that asks has had only replicas there
+     */
+    record Queue(int waiting, Duration silence, boolean hadPrimary) {}
 
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
@@ -142,12 +145,19 @@ record Queue(int waiting, Duration silence, boolean hadPrimary) {}
     }
 
     /** Notes whether a cluster waits for its failover. */
-synchronized void noteWaiting(Suspicion suspicion, boolean waits) {
-Optional.ofNullable(byMachine.get(suspicion.machine())).ifPresent(inquiry -> inquiry.noteWaiting(suspicion.cluster(), waits)); }
+    synchronized void noteWaiting(Suspicion suspicion, boolean waits) {
+        Optional.ofNullable(byMachine.get(suspicion.machine()))
+                .ifPresent(inquiry -> inquiry.noteWaiting(suspicion.cluster(), waits));
+    }
 
-/** Returns the failovers that a Kubernetes node still needs; empty if there is no inquiry into it. */
-synchronized Optional<Queue> queueOn(String machine, ClusterKey cluster, Instant now) {
-return Optional.ofNullable(byMachine.get(machine)).map(inquiry -> new Queue(inquiry.waiting(), inquiry.silence(now), inquiry.suspicionOf(cluster).isPresent())); }
+    /** Returns the failovers that a Kubernetes node still needs; empty if there is no inquiry into it. */
+    synchronized Optional<Queue> queueOn(String machine, ClusterKey cluster, Instant now) {
+        return Optional.ofNullable(byMachine.get(machine))
+                .map(inquiry -> new Queue(
+                        inquiry.waiting(),
+                        inquiry.silence(now),
+                        inquiry.suspicionOf(cluster).isPresent()));
+    }
 
     /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {

@@ -110,10 +110,17 @@ final class Inquiry {
     }
 
     void noteWaiting(ClusterKey cluster, boolean waits) {
-if (waits) { done.remove(cluster); } else if (suspicions.containsKey(cluster)) { done.add(cluster); } }
+        if (waits) {
+            done.remove(cluster);
+        } else if (suspicions.containsKey(cluster)) {
+            done.add(cluster);
+        }
+    }
 
-/** Returns how many clusters wait for a failover. */
-int waiting() { return hasFoundSilence() ? suspicions.size() - done.size() : 0; }
+    /** Returns how many clusters wait for a failover. */
+    int waiting() {
+        return hasFoundSilence() ? suspicions.size() - done.size() : 0;
+    }
 
     /** Returns how many other clusters are in the inquiry; 0 until this cluster's own pods have left a knock unanswered. */
     int others(ClusterKey cluster) {
@@ -208,7 +215,10 @@ int waiting() { return hasFoundSilence() ? suspicions.size() - done.size() : 0; 
         if (credit + knocks >= knocksIn(suspicion.policy().beforeTakeover())) {
             return Verdict.TAKE_OVER;
         }
-        return suspicion.mayElect() && credit + knocks >= knocksIn(suspicion.policy().beforeElection()) ? Verdict.ELECT : Verdict.NOTHING;
+        return suspicion.mayElect()
+                        && credit + knocks >= knocksIn(suspicion.policy().beforeElection())
+                ? Verdict.ELECT
+                : Verdict.NOTHING;
     }
 
     /** Returns the clusters that may do something else than when they were last told, and notes them as told. */

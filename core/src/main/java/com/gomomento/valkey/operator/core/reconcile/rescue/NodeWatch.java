@@ -119,16 +119,26 @@ public final class NodeWatch {
 
     /** Returns the part of the plan that can't wait while other clusters need a failover, too; empty if the whole plan runs. */
     public Optional<Plan> urgentPart(Plan plan, Observation seen) {
-        return inquiries.flatMap(running -> failover(plan, seen, running).or(() -> view.pods().values().stream()
-.flatMap(pod -> pod.machine().flatMap(machine -> running.queueOn(machine, key, clock.instant())).stream())
-.flatMap(queue -> Triage.behind(queue, plan).stream()).findFirst())); }
+        return inquiries.flatMap(running -> failover(plan, seen, running)
+                .or(() -> view.pods().values().stream()
+                        .flatMap(pod ->
+                                pod
+                                        .machine()
+                                        .flatMap(machine -> running.queueOn(machine, key, clock.instant()))
+                                        .stream())
+                        .flatMap(queue -> Triage.behind(queue, plan).stream())
+                        .findFirst()));
+    }
 
-private Optional<Plan> failover(Plan plan, Observation seen, Inquiries running) {
-for (Inquiries.Part part : running.shared(key, clock.instant())) {
-Optional<Plan> failover = Triage.of(plan, seen, part);
-running.noteWaiting(part.suspicion(), failover.isPresent() && Triage.isNear(part));
-if (failover.isPresent()) { return failover; } }
-return Optional.empty();
+    private Optional<Plan> failover(Plan plan, Observation seen, Inquiries running) {
+        for (Inquiries.Part part : running.shared(key, clock.instant())) {
+            Optional<Plan> failover = Triage.of(plan, seen, part);
+            running.noteWaiting(part.suspicion(), failover.isPresent() && Triage.isNear(part));
+            if (failover.isPresent()) {
+                return failover;
+            }
+        }
+        return Optional.empty();
     }
 
     List<Inquiries.Finding> findings() {

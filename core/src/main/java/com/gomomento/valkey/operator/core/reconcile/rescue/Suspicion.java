@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
-import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
@@ -31,7 +31,8 @@ record Suspicion(
         String machine,
         PodView primary,
         List<Target> pods,
-        SortedMap<String, NodeName> witnesses, boolean mayElect) {
+        SortedMap<String, NodeName> witnesses,
+        boolean mayElect) {
 
     /** Returns the suspicion about a silent primary; empty if no replica runs elsewhere. {@code like} is any server of the cluster. */
     static Optional<Suspicion> of(
@@ -60,7 +61,8 @@ record Suspicion(
                 .toList();
         return witnesses.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Suspicion(cluster, policy, machine, primary, pods, witnesses, like.mode() != ClusterMode.STANDALONE));
+                : Optional.of(new Suspicion(
+                        cluster, policy, machine, primary, pods, witnesses, like.mode() != ClusterMode.STANDALONE));
     }
 
     private static boolean runs(PodView pod) {

@@ -66,24 +66,32 @@ final class Triage {
         if (part.silence().compareTo(suspicion.policy().beforeTakeover().plus(failsOver ? LONGEST : gathering)) >= 0) {
             return Optional.empty();
         }
-        return Optional.of(cut(plan, part.untilDue().isPositive() ? part.others() - 1 : 0, action -> isFailover(action, suspicion)));
+        return Optional.of(cut(
+                plan, part.untilDue().isPositive() ? part.others() - 1 : 0, action -> isFailover(action, suspicion)));
     }
 
     /** False while a long {@code silenceSeconds} runs. Other clusters need not give way then. */
-static boolean isNear(Inquiries.Part part) {
-return part.untilDue().compareTo(FailoverPolicy.DEFAULT.beforeTakeover()) <= 0; }
+    static boolean isNear(Inquiries.Part part) {
+        return part.untilDue().compareTo(FailoverPolicy.DEFAULT.beforeTakeover()) <= 0;
+    }
 
-/** Like {@link #of}, for a cluster that has lost a pod and serves. Its new pod alone would take a dozen calls. */
-static Optional<Plan> behind(Inquiries.Queue queue, Plan plan) {
-boolean givesWay = queue.waiting() >= CROWD && queue.silence().compareTo(LONGEST) < 0
-&& plan.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.UNSERVED);
-return givesWay ? Optional.of(cut(plan, queue.waiting(), action -> protectsClients(action, queue))) : Optional.empty(); }
+    /** Like {@link #of}, for a cluster that has lost a pod and serves. Its new pod alone would take a dozen calls. */
+    static Optional<Plan> behind(Inquiries.Queue queue, Plan plan) {
+        boolean givesWay = queue.waiting() >= CROWD
+                && queue.silence().compareTo(LONGEST) < 0
+                && plan.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.UNSERVED);
+        return givesWay
+                ? Optional.of(cut(plan, queue.waiting(), action -> protectsClients(action, queue)))
+                : Optional.empty();
+    }
 
-/** A silent replica still gets readers, and counts as Ready for an eviction of its primary. */
-private static boolean protectsClients(Action action, Inquiries.Queue queue) {
-if (action instanceof ClientAction write && write.object() instanceof ClientObject.EndpointSlice slice) {
-return slice.service() != ServiceName.REPLICAS || !queue.hadPrimary(); }
-return action instanceof KubernetesAction.ApplyDisruptionBudget && !queue.hadPrimary(); }
+    /** A silent replica still gets readers, and counts as Ready for an eviction of its primary. */
+    private static boolean protectsClients(Action action, Inquiries.Queue queue) {
+        if (action instanceof ClientAction write && write.object() instanceof ClientObject.EndpointSlice slice) {
+            return slice.service() != ServiceName.REPLICAS || !queue.hadPrimary();
+        }
+        return action instanceof KubernetesAction.ApplyDisruptionBudget && !queue.hadPrimary();
+    }
 
     private static Plan cut(Plan plan, int others, Predicate<Action> isUrgent) {
         // Commands cost the API server nothing, and volumes must note an heir before it is promoted.

@@ -79,10 +79,14 @@ class TriageTest {
         Plan plan = scene.plan();
         assertThat(plan.actions()).anyMatch(KubernetesAction.class::isInstance);
 
-        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(19), true), plan).orElseThrow().actions())
+        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(19), true), plan)
+                        .orElseThrow()
+                        .actions())
                 .noneMatch(KubernetesAction.class::isInstance);
-        assertThat(Triage.behind(new Inquiries.Queue(2, Duration.ofSeconds(19), true), plan)).isEmpty();
-        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(20), true), plan)).isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(2, Duration.ofSeconds(19), true), plan))
+                .isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(3, Duration.ofSeconds(20), true), plan))
+                .isEmpty();
     }
 
     @Test
@@ -90,13 +94,18 @@ class TriageTest {
         primary.answers = false;
         replica.answers = false;
 
-        assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(1), true), scene.plan())).isEmpty();
+        assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(1), true), scene.plan()))
+                .isEmpty();
     }
 
-@Test
-void aClusterWithASilentReplicaStillProtectsItsPrimaryFromEvictions() {
-replica.answers = false;
+    @Test
+    void aClusterWithASilentReplicaStillProtectsItsPrimaryFromEvictions() {
+        replica.answers = false;
 
-assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(3), false), scene.plan()).orElseThrow().actions()).singleElement().isInstanceOf(KubernetesAction.ApplyDisruptionBudget.class);
-}
+        assertThat(Triage.behind(new Inquiries.Queue(100, Duration.ofSeconds(3), false), scene.plan())
+                        .orElseThrow()
+                        .actions())
+                .singleElement()
+                .isInstanceOf(KubernetesAction.ApplyDisruptionBudget.class);
+    }
 }

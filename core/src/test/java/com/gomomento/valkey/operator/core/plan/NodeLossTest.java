@@ -145,4 +145,22 @@ class NodeLossTest {
                 .extracting(KubernetesAction.DeletePod::name)
                 .containsExactly(scene.node(0, 0).name, scene.node(1, 0).name);
     }
+
+    @Test
+    void aPrimaryThatIsNotReadyIsGivenUpBeforeItsReplicaCallsItFailed() {
+        Scene scene = Scene.active(2, 1);
+        SceneNode hung = scene.node(0, 0);
+        SceneNode replica = scene.node(0, 1);
+        hung.answers = false;
+        scene.planAndRemember();
+        scene.now = scene.now.plusSeconds(4);
+        replica.pingOverdueSeconds = 4;
+        assertNobodyIsGivenUp(scene);
+
+        hung.ready = false;
+        assertThat(only(scene.plan(), KubernetesAction.DeletePod.class).name()).isEqualTo(hung.name);
+
+        replica.pingOverdueSeconds = 3;
+        assertNobodyIsGivenUp(scene);
+    }
 }

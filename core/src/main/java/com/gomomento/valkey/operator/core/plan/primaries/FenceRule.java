@@ -29,6 +29,12 @@ public final class FenceRule implements Rule.Repair {
     /** Enough for a kubelet to report that the process has ended. */
     private static final int GRACE_SECONDS = 1;
 
+    /**
+     * Steps do not wait for a server during its grace period, whose end Kubernetes rounds down to a second. The takeover must fit into it,
+     * unless an inquiry spares the steps that wait.
+     */
+    private static final int GRACE_WITHOUT_INQUIRY_SECONDS = 2;
+
     private static final Duration NOTICING = Duration.ofMinutes(1);
 
     @Override
@@ -57,7 +63,8 @@ public final class FenceRule implements Rule.Repair {
                 // No watch reports that the replicas miss it.
                 draft.wakeWhenNoticed();
             }
-            if (!UnreachablePrimary.abandoned(member, situation)) {
+            if (!UnreachablePrimary.abandoned(member, situation)
+                    && !UnreachablePrimary.isUnreadyAndMissed(member, situation)) {
                 continue;
             }
             // A Ready primary may serve clients that the operator does not see, even if it seems to hang.
@@ -92,7 +99,8 @@ public final class FenceRule implements Rule.Repair {
                 "giving up primary " + member.name()
                         + ", which neither the operator nor its replicas nor Kubernetes can reach; a replica takes over");
         // If its Kubernetes node comes back, the kubelet ends the server.
-        draft.act(new KubernetesAction.DeletePod(member.pod().orElseThrow(), GRACE_SECONDS));
+        draft.act(new KubernetesAction.DeletePod(
+                member.pod().orElseThrow(), member.isOnLostNode() ? GRACE_SECONDS : GRACE_WITHOUT_INQUIRY_SECONDS));
     }
 
     /** Asks the user to act after a minute. By then Kubernetes would have noticed a lost Kubernetes node or a process that hangs. */

@@ -55,8 +55,12 @@ public final class UnreachablePrimary {
                         .flatMap(PodView::unreadySince)
                         .filter(since -> !situation.isRecent(since, silence))
                         .isPresent()
-                && followers(primary, situation).stream()
-                        .allMatch(replica -> missedSeconds(replica.answer().orElseThrow()) >= missed.toSeconds());
+                && isMissedFor(missed, primary, situation);
+    }
+
+    private static boolean isMissedFor(Duration time, Member primary, Situation situation) {
+        return followers(primary, situation).stream()
+                .allMatch(replica -> missedSeconds(replica.answer().orElseThrow()) >= time.toSeconds());
     }
 
     private static boolean dropsPackets(Member primary) {
@@ -85,6 +89,18 @@ public final class UnreachablePrimary {
                 && followers(primary, situation).stream()
                         .anyMatch(replica -> replica.holdsCopy()
                                 && Guards.wasInSync(replica.answer().orElseThrow(), silence));
+    }
+
+    /**
+     * True if a primary is not Ready, and all replicas have missed it for {@code silenceSeconds}. They may need 3.5 s more to call it failed.
+     * False with {@code WaitForKubernetes}, and if the other primaries can vote.
+     */
+    public static boolean isUnreadyAndMissed(Member primary, Situation situation) {
+        FailoverPolicy policy = situation.spec().failover();
+        return policy.isFast()
+                && !primary.vouchedFor()
+                && isMissedWithoutVote(primary, situation)
+                && isMissedFor(policy.beforeTakeover(), primary, situation);
     }
 
     /** Like {@link #abandoned}, but it holds seconds before the servers call the primary failed. */

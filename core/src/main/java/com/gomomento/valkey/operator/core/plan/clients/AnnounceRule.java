@@ -115,10 +115,16 @@ public final class AnnounceRule implements Rule.Repair {
                         .getOrDefault(portDirective(situation), "0")
                         .equals("0"));
         boolean silentPrimary = situation.members().values().stream()
-                .anyMatch(member -> member.silent() && situation.cluster().isBelievedOwner(member));
+                .anyMatch(member -> member.silent() && mayOwnSlots(member, situation));
         return (begun || !silentPrimary)
                 && situation.live().stream()
                         .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
+    }
+
+    /** No peer may know the slots yet of a server that has just started from a volume. */
+    private static boolean mayOwnSlots(Member silent, Situation situation) {
+        return situation.cluster().isBelievedOwner(silent)
+                || situation.shardOf(silent).owner().isEmpty();
     }
 
     private static Function<Member, Map<String, String>> inside(Situation situation) {

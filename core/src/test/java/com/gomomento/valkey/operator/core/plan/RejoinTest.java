@@ -125,15 +125,6 @@ class RejoinTest {
         assertThat(released(plan)).isEmpty();
     }
 
-    @Test
-    void aServerThatHasTakenNoWritesGivesWayToAReplicaThatTurnsUp() {
-        SceneNode started = world.pods.load(memberOnVolume());
-        started.tells.put("min-replicas-to-write", "1");
-        revive(replica);
-
-        assertThat(deletedPods(world.step())).contains(started.name);
-    }
-
     /** Found by a production week: each such pod ended the start, and new replicas were made and removed for a minute. */
     @Test
     void aStartGoesOnWhileThePeersStillReachAnEmptyPodThatWasRemovedForIt() {

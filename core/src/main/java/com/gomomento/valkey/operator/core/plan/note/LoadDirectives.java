@@ -73,12 +73,6 @@ public final class LoadDirectives {
                 .toList();
     }
 
-    /** True if a server without replicas that reports these directives takes no writes. */
-    public static boolean refusesWrites(Map<String, String> told) {
-        Map<String, String> values = byName(told);
-        return !values.getOrDefault(MIN_REPLICAS, "0").equals("0") && !"0".equals(values.get("min-replicas-max-lag"));
-    }
-
     private static Map<String, String> byName(Map<String, String> directives) {
         SortedMap<String, String> values = new TreeMap<>();
         directives.forEach((name, value) -> values.put(Directive.nameOf(name), value));

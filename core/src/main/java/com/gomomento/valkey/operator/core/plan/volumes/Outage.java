@@ -7,7 +7,6 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
-import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -164,7 +163,7 @@ record Outage(
 
     /**
      * True if a dead primary's replica turns up after a server has loaded a volume of that primary's time. In a sharded cluster, clients can
-     * write to such a server once it has its usual directives, just before it joins.
+     * write to such a server from just before it joins, which another operator may allow at any moment.
      */
     private static boolean comesTooLate(Member replica, Shard shard, Situation situation) {
         if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty() || !replica.live()) {
@@ -172,9 +171,7 @@ record Outage(
         }
         long epoch = VolumeNotesRule.position(replica, false).epoch();
         return shard.members().stream()
-                .filter(member -> isStarting(member, situation)
-                        && member.report() instanceof Reachable server
-                        && !LoadDirectives.refusesWrites(server.directives()))
+                .filter(member -> isStarting(member, situation) && member.report() instanceof Reachable)
                 .flatMap(member -> situation.cluster().volumes().of(member).stream())
                 .filter(volume -> VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED)
                 .flatMap(volume -> VolumeNotes.position(volume).stream())

@@ -77,11 +77,8 @@ public record FinalCheck(Observation observation, SortedMap<NodeName, Target> ta
         }
         NodeRecord record = observation.kubernetes().records().get(delete.name());
         if (record != null && Start.isHeldBack(record, there)) {
-            // No other server knows of its slots, and its volume stays. But another operator may just have let it take
-            // writes.
-            return before.directives().equals(there.directives())
-                    ? Optional.empty()
-                    : Optional.of(new ActionResult.AlreadyDone());
+            // No other server knows of its slots, and its volume stays.
+            return Optional.empty();
         }
         SlotSet slots = there.self().slots();
         if (!slots.isEmpty()) {

@@ -44,7 +44,7 @@ has_its_glide() {
     [[ $(cd "$root/opt/valkey-operator/lib" && echo valkey-glide-*) =~ ^valkey-glide-[0-9.]+-linux-$glide\.jar$ ]]
 }
 
-# starts [WORD...]: the training run uses both clients and GLIDE's native code. With AOTMode=on, a cache that does not fit is an error.
+# starts [WORD...]: the training run uses both clients and the planner. With AOTMode=on, a cache that does not fit is an error.
 starts() {
     # shellcheck disable=SC2016 # the inner shell's parameters
     JAVA_TOOL_OPTIONS="-XX:AOTMode=on -Dvalkey.operator.training=true" unshare --net \

@@ -51,9 +51,6 @@ final class Training {
             "nodes", """
             {"metadata": {"name": "node-2"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}}""");
 
-    private static final String NOT_READY = """
-            {"status": {"conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": "%s"}]}}""";
-
     private final Journal journal;
     private final TrainingServers servers = new TrainingServers();
     private Instant now = Instant.now();
@@ -93,14 +90,15 @@ final class Training {
 
     /** One operator creates a cluster, and the next one finds its primary lost. Returns true if both have made it Active. */
     boolean createAndHeal() throws IOException, InterruptedException {
-        try (TrainingApiServer api = new TrainingApiServer(new InetSocketAddress(LOOPBACK, 0))) {
+        try (TrainingApiServer api = new TrainingApiServer(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0))) {
             for (Map.Entry<String, String> manifest : MANIFESTS.entrySet()) {
                 api.create(manifest.getKey(), manifest.getValue());
             }
             if (!operateUntilActive(api)) {
                 return false;
             }
-            api.patch("pods/" + servers.losePrimary().orElseThrow(), NOT_READY.formatted(now));
+            api.patch("pods/" + servers.losePrimary().orElseThrow(), """
+                    {"status": {"conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": "%s"}]}}""".formatted(now));
             return operateUntilActive(api);
         }
     }

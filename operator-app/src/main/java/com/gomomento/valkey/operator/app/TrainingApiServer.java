@@ -24,17 +24,6 @@ final class TrainingApiServer implements AutoCloseable {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    private static final String NEW = """
-            {"metadata": {"uid": "uid-%d", "generation": 1, "creationTimestamp": "%s"}}""";
-
-    /** The addresses are reserved for documentation, and the training never connects to them. */
-    private static final String RUNNING = """
-            {"spec": {"nodeName": "node-%d"},
-             "status": {"phase": "Running", "podIP": "192.0.2.%1$d", "conditions": [{"type": "Ready", "status": "True"}]}}""";
-
-    private static final String NOT_FOUND = """
-            {"kind": "Status", "reason": "NotFound", "details": {"name": "%s"}}""";
-
     private final HttpServer http;
 
     /** The objects by plural and name. A JSON object is a map, and any other value is its JSON text. */
@@ -58,9 +47,13 @@ final class TrainingApiServer implements AutoCloseable {
                 + text(field(field(merge(Map.of(), json), "metadata"), "name")).replace("\"", "");
         patch(key, json);
         if (plural.equals("pods")) {
-            patch(key, RUNNING.formatted(++pods));
+            // These addresses are reserved for documentation, and the training never connects to them.
+            patch(key, """
+                    {"spec": {"nodeName": "node-%d"},
+                     "status": {"phase": "Running", "podIP": "192.0.2.%1$d", "conditions": [{"type": "Ready", "status": "True"}]}}""".formatted(++pods));
         }
-        return patch(key, NEW.formatted(version, Instant.now()));
+        return patch(key, """
+                {"metadata": {"uid": "uid-%d", "generation": 1, "creationTimestamp": "%s"}}""".formatted(version, Instant.now()));
     }
 
     /** Applies a JSON merge patch to an object such as {@code pods/name}, and returns the object. */
@@ -84,7 +77,8 @@ final class TrainingApiServer implements AutoCloseable {
         if (!key.contains("/")) {
             answer(call, 200, body.isEmpty() ? list(key, query) : create(key, body));
         } else if (known == null) {
-            answer(call, 404, NOT_FOUND.formatted(key.substring(key.indexOf('/') + 1)));
+            answer(call, 404, """
+                    {"kind": "Status", "reason": "NotFound", "details": {"name": "%s"}}""".formatted(key.substring(key.indexOf('/') + 1)));
         } else if (call.getRequestMethod().equals("DELETE")) {
             objects.remove(key);
             answer(call, 200, text(known));

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -132,7 +133,7 @@ final class TrainingApiServer implements AutoCloseable {
     }
 
     private static Object field(Object object, String name) {
-        return object instanceof Map<?, ?> fields && fields.get(name) instanceof Object value ? value : Map.of();
+        return object instanceof Map<?, ?> fields ? Objects.requireNonNullElse(fields.get(name), Map.of()) : Map.of();
     }
 
     private static String text(Object value) {

@@ -140,10 +140,7 @@ class VolumeStartIT {
             ok(peer, "SET", "a", "live");
             dead.kill();
 
-            volumes.with(LoadDirectives.NO_WRITES);
             ValkeyServer next = volumes.restart(dead, newPrimary(20, LOW), List.of(), HIGH);
-            awaitServing(next);
-            assertThat(next.call("SET", "b", "too early")).contains("NOREPLICAS");
             assertThat(slotsOf(Start.PLACEHOLDER, next)).isEqualTo(HIGH);
             forgetPlaceholder(next);
             meet(next, peer);
@@ -156,6 +153,27 @@ class VolumeStartIT {
             assertThat(next.call("GET", "b")).isEqualTo("kept");
             assertThat(peer.call("GET", "a")).isEqualTo("live");
             assertThat(peer.call("CLUSTER", "NODES")).doesNotContain(Start.PLACEHOLDER.value());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theServerOfASingleShardTakesNoWritesBeforeItIsAllowedTo(Release release, @TempDir Path scratch)
+            throws IOException {
+        try (Volumes volumes = new Volumes(scratch, release, ClusterMode.CLUSTER)) {
+            ValkeyServer dead = volumes.startPrimary(1, SlotSet.ALL);
+            awaitServing(dead);
+            ok(dead, "SET", "b", "kept");
+            dead.kill();
+
+            volumes.with(LoadDirectives.NO_WRITES);
+            ValkeyServer next = volumes.restart(dead, 2, SlotSet.ALL);
+            awaitServing(next);
+
+            assertThat(next.call("SET", "b", "too early")).contains("NOREPLICAS");
+            assertThat(next.call("GET", "b")).isEqualTo("kept");
+            ok(next, "CONFIG", "SET", "min-replicas-to-write", "0");
+            ok(next, "SET", "b", "in time");
         }
     }
 

@@ -79,7 +79,9 @@ public record ObjectView(
                 .map(leftover -> leftover.content() instanceof Leftover.ServerConfig(Optional<ClusterNote> note)
                         ? note
                         : Optional.empty());
-        return Stream.concat(left, Stream.of(config.flatMap(Config::note), noteOn(cluster)))
+        // Most callers stop at the first note, so the annotation is parsed only when it is reached.
+        Stream<Optional<ClusterNote>> annotated = Stream.of(cluster).map(ObjectView::noteOn);
+        return Stream.concat(Stream.concat(left, Stream.of(config.flatMap(Config::note))), annotated)
                 .flatMap(Optional::stream)
                 .filter(note -> note.name().equals(cluster.key().name()));
     }

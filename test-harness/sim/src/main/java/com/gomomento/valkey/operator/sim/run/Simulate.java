@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 
 /** Runs worlds from the command line. See {@code ./dev help}. */
@@ -23,8 +24,10 @@ public final class Simulate {
 
     private static final int MOST_STATES = 200_000;
 
-    /** Seeds per batch. The batch is large enough that no core waits long for the others. */
-    private static final int SEEDS_AT_ONCE = 100;
+    /** Worlds that may end before an earlier one. They are so many that no core waits for a long world. */
+    private static final int SEEDS_AHEAD = 100;
+
+    private static final int SEEDS_PER_PROGRESS = 500;
 
     /** Probes per batch. A journey has some hundred steps, and probes behind its last step are wasted. */
     private static final int PROBES_AT_ONCE = 20;
@@ -167,14 +170,17 @@ public final class Simulate {
     private boolean many(Arguments arguments) {
         Tally tally = new Tally();
         long started = System.nanoTime();
-        long next = arguments.from();
-        while (arguments.goesOn(next - arguments.from(), System.nanoTime() - started)) {
-            for (Course.Result result : some(arguments, next, System.nanoTime() - started)) {
-                tally.add(result);
-                result.violation().ifPresent(violation -> tell(arguments, result, violation));
-            }
-            next += SEEDS_AT_ONCE;
-        }
+        // Worlds share nothing, so they run on all cores. Their results come in the order of the seeds.
+        LongStream.iterate(0, begun -> arguments.goesOn(begun, System.nanoTime() - started), begun -> begun + 1)
+                .mapToObj(begun -> arguments.draw(arguments.from() + begun))
+                .gather(Gatherers.mapConcurrent(SEEDS_AHEAD, scenario -> Course.run(scenario, false)))
+                .forEach(result -> {
+                    tally.add(result);
+                    result.violation().ifPresent(violation -> tell(arguments, result, violation));
+                    if (tally.seeds() % SEEDS_PER_PROGRESS == 0) {
+                        out.println(tally.seeds() + " seeds so far, " + tally.failed() + " failed");
+                    }
+                });
         SortedSet<String> neverReached =
                 arguments.worlds().equals(Arguments.SHARDED) ? tally.neverReached() : new TreeSet<>();
         double minutes = (System.nanoTime() - started) / 60e9;
@@ -188,17 +194,6 @@ public final class Simulate {
                 tally.failed(),
                 tally.seeds() / minutes));
         return tally.failed() == 0 && neverReached.isEmpty();
-    }
-
-    /**
-     * Runs the next worlds on all cores, because they share nothing. Returns their results in the order of the seeds.
-     */
-    private static List<Course.Result> some(Arguments arguments, long first, long elapsedNanos) {
-        return LongStream.range(first, first + SEEDS_AT_ONCE)
-                .filter(seed -> arguments.goesOn(seed - arguments.from(), elapsedNanos))
-                .parallel()
-                .mapToObj(seed -> Course.run(arguments.draw(seed), false))
-                .toList();
     }
 
     private void tell(Arguments arguments, Course.Result result, Violation violation) {

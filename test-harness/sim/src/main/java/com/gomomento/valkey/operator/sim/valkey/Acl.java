@@ -27,6 +27,10 @@ public final class Acl {
     private Optional<SecretText> replication = Optional.empty();
     private String file = "";
     private boolean reloaded;
+
+    /** The answer of {@link #servesClients} until a user changes. Checkers ask for it at each moment. */
+    private Optional<Boolean> serving = Optional.empty();
+
     private final List<Account> byHand = new ArrayList<>();
 
     /** True if the server reads a copy of the file, which no kubelet renews. */
@@ -92,6 +96,7 @@ public final class Acl {
         }
         reloaded = !accounts.isEmpty();
         accounts.clear();
+        serving = Optional.empty();
         Account.parseAll(file).forEach(this::set);
         connected.keySet().retainAll(accounts.keySet());
         return true;
@@ -106,6 +111,7 @@ public final class Acl {
         changes.disconnect().forEach(name -> connected.remove(name));
         changes.set().forEach(this::set);
         changes.delete().forEach(name -> accounts.remove(name));
+        serving = Optional.empty();
         connected.keySet().retainAll(accounts.keySet());
         replication = changes.replication().or(() -> replication);
         return true;
@@ -124,6 +130,7 @@ public final class Acl {
 
     /** {@code ACL SETUSER}. */
     public void set(Account account) {
+        serving = Optional.empty();
         accounts.put(
                 account.name(),
                 new Account(
@@ -166,6 +173,11 @@ public final class Acl {
 
     /** False if every client that can log in is refused all writes. {@code +@all} alone names no key. */
     public boolean servesClients() {
+        serving = serving.or(() -> Optional.of(hasWriter()));
+        return serving.orElseThrow();
+    }
+
+    private boolean hasWriter() {
         return accounts.values().stream()
                 .filter(account -> !account.internal() && account.logins().contains("on"))
                 .flatMap(account -> account.permissions().stream())

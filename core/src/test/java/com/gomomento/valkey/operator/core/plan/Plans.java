@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What tests ask of plans, and lines that they put into views. */
-final class Plans {
+public final class Plans {
 
     private Plans() {}
 
@@ -29,7 +29,7 @@ final class Plans {
                 .lifecycle();
     }
 
-    static MemberBelief primaryLine(NodeId id, SlotSet slots, boolean dead) {
+    public static MemberBelief primaryLine(NodeId id, SlotSet slots, boolean dead) {
         return new MemberBelief(
                 id,
                 Optional.of("10.9.9.9"),
@@ -132,7 +132,7 @@ final class Plans {
     }
 
     /** A live server says that it moves these slots key by key. */
-    static void open(SceneNode node, OpenSlot... slots) {
+    public static void open(SceneNode node, OpenSlot... slots) {
         node.delusions.put(node.id, Optional.of(ChangedBelief.withOpenSlots(node.line(), List.of(slots))));
     }
 }

@@ -7,14 +7,18 @@ import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.SlotMigration;
+import com.gomomento.valkey.operator.core.plan.Plans;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -26,7 +30,7 @@ class EmptyShardsTest {
     private final Scene scene = Scene.active(1, 1);
     private final SceneNode owner = scene.node(0, 0);
     private final SceneNode leaving = scene.add(1, 0);
-    private final Observation planned = scene.observation();
+    private Observation planned = scene.observation();
     private final List<NodeName> locked = new ArrayList<>();
 
     @Test
@@ -58,6 +62,19 @@ class EmptyShardsTest {
 
         assertThat(delete(leaving))
                 .isEqualTo(new ActionResult.Rejected(owner.name + " answered a moment ago and does not any more"));
+    }
+
+    @Test
+    void openSlotsFromAnOldVolumeKeepThePodOnlyOnceItsServerHasJoined() {
+        leaving.noted = false;
+        Plans.open(leaving, new OpenSlot(7, false, owner.id));
+        leaving.delusions.put(
+                Start.PLACEHOLDER, Optional.of(Plans.primaryLine(Start.PLACEHOLDER, SlotSet.EMPTY, false)));
+        planned = scene.observation();
+        assertThat(delete(leaving)).isEqualTo(new ActionResult.Applied());
+
+        leaving.delusions.remove(Start.PLACEHOLDER);
+        assertThat(delete(leaving)).isEqualTo(new ActionResult.Rejected("slots are moving to its server by now"));
     }
 
     private ActionResult delete(SceneNode node) {

@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
+import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
 import com.gomomento.valkey.operator.core.plan.note.TemplateNote;
 import com.gomomento.valkey.operator.core.volume.Start;
@@ -131,7 +132,7 @@ public final class ServerConfig {
                     "oom-score-adj", "yes",
                     "oom-score-adj-values", "0 0 800")));
 
-    private static final String NODE_TIMEOUT = "cluster-node-timeout";
+    private static final String NODE_TIMEOUT = NodeTimeout.DIRECTIVE;
 
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>(Map.of(
             // The cache is lost with its pod, so it gains nothing from snapshots, and a fork doubles its memory.
@@ -139,7 +140,7 @@ public final class ServerConfig {
             "\"\"",
             // After 5 s the engine declares a primary dead; see docs/adr/0006-cluster-node-timeout.md.
             NODE_TIMEOUT,
-            "5000",
+            Long.toString(NodeTimeout.DEFAULT_MILLIS),
             // A replica misses a silent primary after 2 s.
             PING_PERIOD,
             "1",

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
+import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,12 +17,12 @@ import java.util.stream.Stream;
  */
 public enum RejoinDelay {
     /** What the operator's configuration gives. */
-    USUAL("5000"),
+    USUAL(Long.toString(NodeTimeout.DEFAULT_MILLIS)),
 
     /** The operator refuses this value in a ValkeyConfig, so whichever operator finds it knows that it must be set back. */
     SHORT("499");
 
-    public static final String NODE_TIMEOUT = "cluster-node-timeout";
+    public static final String NODE_TIMEOUT = NodeTimeout.DIRECTIVE;
 
     private final String millis;
 

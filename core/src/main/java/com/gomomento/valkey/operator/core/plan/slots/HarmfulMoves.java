@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.rule.Backoff;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -46,7 +47,7 @@ final class HarmfulMoves {
     private static final Duration RECENT = Duration.ofHours(1);
 
     /** The {@code cluster-node-timeout} of a server whose ValkeyConfig names none. */
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(NodeTimeout.DEFAULT_MILLIS);
 
     private HarmfulMoves() {}
 
@@ -191,7 +192,7 @@ final class HarmfulMoves {
     private static Duration nodeTimeout(Situation situation) {
         return situation.live().stream()
                 .flatMap(member -> situation.inputs().directives().written(member).stream())
-                .map(written -> written.values().getOrDefault("cluster-node-timeout", ""))
+                .map(written -> written.values().getOrDefault(NodeTimeout.DIRECTIVE, ""))
                 .map(millis ->
                         millis.matches("\\d{1,18}") ? Duration.ofMillis(Long.parseLong(millis)) : DEFAULT_TIMEOUT)
                 .reduce(

@@ -194,6 +194,24 @@ class BackupStartTest {
         assertThat(world.status("one").message()).isEqualTo("the backup starts once the change of the cluster is over");
     }
 
+    @Test
+    void aSourceGrowsForItsSnapshotUnlessTheMoverIsRefusedRepeatedly() {
+        makeResizable();
+        busyReplica(50_000);
+        world.add("one", Scene.NOW, BackupStatus.NEW);
+
+        world.refuse(BackupAction.Start.key(MoverUser.BACKUP), 2);
+        assertThat(notesMoreMemory()).isFalse();
+
+        world.refuse(BackupAction.Start.key(MoverUser.BACKUP), 1);
+        assertThat(notesMoreMemory()).isTrue();
+    }
+
+    private boolean notesMoreMemory() {
+        return Plans.actions(world.step(), KubernetesAction.MarkPod.class).stream()
+                .anyMatch(mark -> mark.annotations().containsKey(Markers.RESIZED_TO));
+    }
+
     private void makeResizable() {
         PodView.Limits limits = new PodView.Limits(1000, 100 * MIB);
         for (SceneNode node : world.scene.nodes) {

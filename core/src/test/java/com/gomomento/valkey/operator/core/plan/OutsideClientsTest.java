@@ -137,6 +137,18 @@ class OutsideClientsTest {
         assertThat(announcedPorts()).containsExactly("32001");
     }
 
+    @Test
+    void theFirstPortAlsoWaitsForASilentServerWhoseSlotsNoPeerKnowsYet() {
+        scene = Scene.active(2, 0);
+        SceneNode node = scene.node(0, 0);
+        ports.put(1, node);
+        node.tells.putAll(Map.of(Announcement.TYPE, "hostname", Announcement.PORT, "0"));
+        scene.node(1, 0).answers = false;
+        node.delusions.put(scene.node(1, 0).id, Optional.empty());
+
+        assertThat(announcedPorts()).isEmpty();
+    }
+
     /** Cilium forgets an address when it leaves any EndpointSlice of the Service. */
     @Test
     void theFirstPortsEndpointSliceOfAnEarlierReleaseGoesBeforeThePodsGetThatPort() {

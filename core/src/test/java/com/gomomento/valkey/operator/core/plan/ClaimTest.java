@@ -116,4 +116,20 @@ class ClaimTest {
         scene.now = scene.now.plusSeconds(60);
         assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).hasSize(1);
     }
+
+    @Test
+    void aSeatOfANewClusterLosesItsSecondMemberBeforeSlotsAreAssigned() {
+        Scene scene = Scene.of(1, 0);
+        SceneNode first = scene.add(0, 0);
+        SceneNode second = scene.add(0, 0);
+        second.replaces = Optional.of(first.name);
+
+        assertThat(actions(scene.plan(), KubernetesAction.DeletePod.class)).hasSize(1);
+        assertThat(actions(scene.plan(), ValkeyAction.ClaimSlots.class)).isEmpty();
+
+        second.vanished().noted = false;
+        assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).isEmpty();
+        assertThat(only(scene.plan(), KubernetesAction.DeleteRecord.class).name())
+                .isEqualTo(second.name);
+    }
 }

@@ -70,7 +70,8 @@ public final class MembershipRule implements Rule.Repair {
                     .filter(member -> (stays || !Removal.isUnknownAndUnneeded(member, situation))
                             && leaving.stream()
                                     .noneMatch(seat -> seat.standing().contains(member)))
-                    .filter(member -> !situation.inputs().disposable(member))
+                    .filter(member -> !situation.inputs().disposable(member)
+                            && !Removal.surplusAtFirst(shard, situation).contains(member))
                     .filter(member -> member.vitality() == Member.Vitality.PLANNED || !member.recorded())
                     .forEach(member -> draft.act(NewMembers.create(
                             situation, shard, member.ordinal(), member.record().replaces(), member.name())));

@@ -14,15 +14,18 @@ public final class Removal {
 
     /** Returns the surplus members of a shard that never had slots. They hold nothing, and others may wait for their room. */
     public static List<Member> surplusAtFirst(Shard shard, Situation situation) {
-        int surplus = shard.filledSeats().size() - situation.spec().membersPerShard();
-        return shard.wanted() && surplus > 0
-                ? shard.filledSeats().stream()
-                        .sorted(Comparator.comparing((Seat seat) -> keeper(seat).live())
-                                .thenComparing(Seat::ordinal, Comparator.reverseOrder()))
-                        .limit(surplus)
-                        .flatMap(seat -> seat.standing().stream())
-                        .toList()
-                : List.of();
+        if (situation.formed() || !shard.wanted()) {
+            return List.of();
+        }
+        Stream<Member> ofSurplusSeats = shard.filledSeats().stream()
+                .sorted(Comparator.comparing((Seat seat) -> keeper(seat).live())
+                        .thenComparing(Seat::ordinal, Comparator.reverseOrder()))
+                .limit(Math.max(0, shard.filledSeats().size() - situation.spec().membersPerShard()))
+                .flatMap(seat -> seat.standing().stream());
+        // An operator whose watch lags may create a member again after the other operator has replaced it.
+        return Stream.concat(ofSurplusSeats, shard.replaced().stream())
+                .distinct()
+                .toList();
     }
 
     /**

@@ -98,7 +98,7 @@ class ModulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aReplicaWithoutTheModuleDoesNotWaitForAnOutdatedSuccessorToGetIt(boolean hasModule) {
+    void noReplicaWaitsForAnOutdatedSuccessorToGetAModule(boolean hasModule) {
         wish(JSON);
         runs(primary, JSON, "json");
         runs(replica, "", hasModule ? new String[] {"json"} : new String[0]);
@@ -107,7 +107,8 @@ class ModulesTest {
         successor.replaces = Optional.of(replica.name);
         runs(successor, "");
 
-        assertThat(actions(plan(), KubernetesAction.DeletePod.class)).hasSize(hasModule ? 0 : 1);
+        assertThat(only(plan(), KubernetesAction.DeletePod.class).name())
+                .isEqualTo(hasModule ? successor.name : replica.name);
     }
 
     @Test

@@ -30,6 +30,7 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
         }
         Comparator<Member> stays = Comparator.comparing((Member member) -> superseded(member, inputs))
                 .thenComparing(Member::outlivesPod)
+                .thenComparing(member -> lacksModule(member, members, inputs))
                 .thenComparing(member -> !inputs.hasCurrentTemplate(member))
                 .thenComparing(member -> !inputs.directives().reached(member))
                 .thenComparing(inputs::mustLeave)
@@ -50,6 +51,14 @@ public record Seat(int ordinal, List<Member> standing, List<Member> lost) {
                 members.stream()
                         .filter(member -> member.lost() || inputs.disposable(member))
                         .toList());
+    }
+
+    /** True for an outdated replica without a module of the seat's other member. That member would wait for it to get the module. */
+    private static boolean lacksModule(Member member, List<Member> seat, PodInputs inputs) {
+        return !member.ownsSlots()
+                && !inputs.directives().reached(member)
+                && seat.stream()
+                        .anyMatch(other -> !ModuleFit.lacking(member, other).isEmpty());
     }
 
     private static boolean isFollowed(Member member, List<Member> seat) {

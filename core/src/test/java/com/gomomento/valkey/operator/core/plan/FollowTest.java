@@ -165,4 +165,25 @@ class FollowTest {
         stranger.createdAt = scene.now.minusSeconds(61);
         assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node()).isEqualTo(met.name);
     }
+
+    @Test
+    void aDeadPrimarysReplicaFollowsTheNewOwnerAlthoughAPeerStillGivesItSlots() {
+        Scene scene = Scene.active(3, 2);
+        SceneNode dead = scene.node(1, 0);
+        SceneNode former = scene.node(1, 1);
+        SceneNode elected = scene.node(1, 2);
+        elected.follows = Optional.empty();
+        elected.slots = dead.slots.first(4);
+        elected.epoch = 21;
+        dead.slots = dead.slots.minus(elected.slots);
+        dead.vanished();
+        scene.node(0, 1).delusions.put(dead.id, Optional.empty());
+        scene.node(0, 1).delusions.put(former.id, Optional.of(ChangedBelief.withSlots(former.line(), dead.slots)));
+
+        assertThat(actions(scene.planAndRemember(), ValkeyAction.Replicate.class))
+                .isEmpty();
+
+        scene.now = Scene.NOW.plusSeconds(20);
+        assertThat(only(scene.plan(), ValkeyAction.Replicate.class).node()).isEqualTo(former.name);
+    }
 }

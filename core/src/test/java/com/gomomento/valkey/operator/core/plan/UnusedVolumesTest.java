@@ -243,4 +243,21 @@ class UnusedVolumesTest {
             change.accept(volume);
         });
     }
+
+    @Test
+    void aReplicaThatSilentPrimariesMayHaveElectedIsForgottenOnlyAfterTheyHaveAnswered() {
+        VolumeScene cut = new VolumeScene(3, 1);
+        List<SceneNode> beyond =
+                cut.scene.nodes.stream().filter(node -> node.shard > 0).toList();
+        beyond.forEach(node -> node.answers = false);
+        SceneNode replica = cut.scene.node(0, 1);
+        cut.kill(List.of(replica));
+        cut.step();
+        replica.vanished();
+
+        assertThat(Plans.actions(cut.step(), ValkeyAction.Forget.class)).isEmpty();
+
+        beyond.forEach(node -> node.answers = true);
+        assertThat(Plans.actions(cut.step(), ValkeyAction.Forget.class)).isNotEmpty();
+    }
 }

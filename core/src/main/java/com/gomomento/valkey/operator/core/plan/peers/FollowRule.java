@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.peers;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
@@ -62,7 +63,7 @@ public final class FollowRule implements Rule.Repair {
                     draft.act(new ValkeyAction.BumpEpoch(lead.name(), lead.liveId()));
                 }
                 if (!member.is(lead)
-                        && situation.believedSlots(member.liveId()).isEmpty()
+                        && !isBelievedOwner(member, situation)
                         && !member.follows().equals(Optional.of(lead.liveId()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
                     Optional<String> obstacle = Filling.mayFollow(member, situation)
@@ -78,6 +79,15 @@ public final class FollowRule implements Rule.Repair {
                 }
             }
         }
+    }
+
+    /** A peer that has never heard from a dead primary keeps that primary's slots with its predecessor, and no gossip corrects that. */
+    private static boolean isBelievedOwner(Member member, Situation situation) {
+        SlotSet passedOn = member.follows()
+                .filter(primary -> situation.standing(primary).isEmpty() && situation.unsettledFor(PATIENCE))
+                .map(situation::believedSlots)
+                .orElse(SlotSet.EMPTY);
+        return !passedOn.containsAll(situation.believedSlots(member.liveId()));
     }
 
     /**

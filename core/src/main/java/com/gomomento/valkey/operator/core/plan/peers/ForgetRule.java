@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * <p>Action: forget it on every live node that lists it, also if it comes back.
  *
  * <p>Evidence: its pod has ended, or no pod can be this node. Its end was seen, or all views suspect it. No view gives it slots,
- * and no member may follow it.
+ * and no member may follow it. With volumes, no silent majority may have elected it.
  *
  * <p>Guard: the node that forgets gives it no slots, and knows no live replica of it.
  *
@@ -50,6 +50,10 @@ public final class ForgetRule implements Rule.Repair {
             if (situation.cluster().moving().contains(id)
                     && !situation.cluster().volumes().own().isEmpty()) {
                 draft.waitUntil("no slots are open towards " + node);
+                return;
+            }
+            if (mayBeElectedUnseen(id, situation)) {
+                draft.waitUntil(Situation.QUORUM);
                 return;
             }
             if (!dead(id, lines, situation)) {
@@ -90,6 +94,20 @@ public final class ForgetRule implements Rule.Repair {
             }
         }
         return beliefs;
+    }
+
+    /**
+     * True if silent primaries may have elected a replica before it ended. Servers pass a FORGET on, so those primaries would drop the only
+     * sign that its volume has the newest data.
+     */
+    private static boolean mayBeElectedUnseen(NodeId id, Situation situation) {
+        return !situation.hasQuorum()
+                && !situation.cluster().volumes().own().isEmpty()
+                && situation
+                        .lost(id)
+                        .flatMap(replica -> situation.shardOf(replica).owner())
+                        .isPresent()
+                && situation.members().values().stream().anyMatch(Member::silent);
     }
 
     private static boolean dead(NodeId id, List<MemberBelief> lines, Situation situation) {

@@ -143,12 +143,20 @@ public record ClusterView(
         if (!ready.equals(readyNodes + "/" + desiredNodes) && !state.isEmpty()) {
             problems.add("ready is " + ready + " with " + readyNodes + " of " + desiredNodes);
         }
-        if (!state.isEmpty() && conditions.contains("Ready=True") != active) {
+        if (!state.isEmpty() && !conditionsFitState()) {
             problems.add("state " + state + " with conditions " + conditions);
         }
         if (observedGeneration > generation) {
             problems.add("observedGeneration " + observedGeneration + " is ahead of " + generation);
         }
         return problems;
+    }
+
+    /** Earlier releases lack Stalled and Available, so only their wrong presence counts. */
+    private boolean conditionsFitState() {
+        boolean active = state.equals("Active");
+        return conditions.contains("Ready=True") == active
+                && !(active && (conditions.contains("Progressing=True") || conditions.contains("Available=False")))
+                && (!conditions.contains("Stalled=True") || state.equals("Invalid") || state.equals("Failed"));
     }
 }

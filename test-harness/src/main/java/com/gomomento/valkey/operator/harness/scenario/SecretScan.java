@@ -42,18 +42,22 @@ public final class SecretScan {
 
     /** Of the passwords that the operator has made for the clusters in {@code namespace}. */
     public static SecretScan of(Bench bench, String namespace) {
-        SecretScan scan = new SecretScan(bench, namespace);
+        return new SecretScan(bench, namespace).internalPasswords();
+    }
+
+    /** Looks for the passwords too that the operator has now. */
+    public SecretScan internalPasswords() {
         for (Secret secret :
                 bench.client().secrets().inNamespace(namespace).list().getItems()) {
             if (secret.getMetadata().getName().endsWith(CREDENTIALS_SUFFIX) && secret.getData() != null) {
                 secret.getData().keySet().removeIf(key -> !key.endsWith("-password"));
                 secret.getData()
-                        .forEach((key, value) -> scan.password(
+                        .forEach((key, value) -> password(
                                 secret.getMetadata().getName() + "/" + key,
                                 new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
             }
         }
-        return scan;
+        return this;
     }
 
     /** Looks for a password too: as it stands, in base64, and as the hash that ACL files have. */

@@ -1,7 +1,9 @@
 package com.gomomento.valkey.operator.harness.week;
 
+import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.harness.scenario.Claims;
 import com.gomomento.valkey.operator.harness.scenario.CommonChecks;
+import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.scenario.ScenarioFailure;
 import com.gomomento.valkey.operator.harness.scenario.SecretScan;
@@ -16,9 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What must hold after each day, whatever its operation and its fault were. No check helps the cluster. */
-record Checks(Tenant tenant, Application application) {
+record Checks(Tenant tenant, Application application, SecretScan secrets) {
 
     static final Duration LIMIT = Duration.ofMinutes(4);
 
@@ -124,10 +127,22 @@ record Checks(Tenant tenant, Application application) {
         }
     }
 
+    /** Notes today's secrets, which stay secrets after they have been replaced. */
+    void noteSecrets() {
+        secrets.internalPasswords().text("the store's key", SeaweedFs.SECRET_KEY);
+        Stream.of(Door.TESTER, Specs.reader(Door.TESTER, tenant.specs().shape().times(Operation.CHANGE_USERS)))
+                .flatMap(door -> door.login().stream())
+                .forEach(login -> secrets.password("the password of " + login.user(), login.password()));
+        tenant.certificate()
+                .ifPresent(files -> secrets.password("the TLS key", files.key())
+                        .text(
+                                "a line of the TLS key",
+                                files.key().lines().toList().get(2)));
+    }
+
     void leaksNothing() {
-        List<String> findings = SecretScan.of(
-                        tenant.scenario().bench(), tenant.scenario().namespace())
-                .findings();
+        noteSecrets();
+        List<String> findings = secrets.findings();
         if (!findings.isEmpty()) {
             throw new ScenarioFailure("SECRET: " + String.join("; ", findings));
         }

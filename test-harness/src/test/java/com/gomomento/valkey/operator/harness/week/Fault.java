@@ -33,6 +33,6 @@ enum Fault {
     boolean suits(Shape shape, Operation operation) {
         return goesWith(operation)
                 && (this != FULL_DISK || shape.has(Feature.VOLUMES))
-                && (this != STORE_DOWN || shape.has(Feature.BACKUPS));
+                && (this != STORE_DOWN || operation.after(shape).has(Feature.BACKUPS));
     }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.week;
 
 import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.scenario.Claims;
+import com.gomomento.valkey.operator.harness.scenario.ClusterView;
 import com.gomomento.valkey.operator.harness.scenario.Door;
 import com.gomomento.valkey.operator.harness.scenario.Reply;
 import com.gomomento.valkey.operator.harness.scenario.RespConnection;
@@ -18,9 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a cluster with all that its user has asked for. It asks the servers and Kubernetes, and takes nothing from the status. */
+/** Compares a cluster with all that its user has asked for. It asks the servers and Kubernetes, and the status must agree with them. */
 record Goal(Tenant tenant) {
 
     private static final Duration ANSWER = Duration.ofSeconds(3);
@@ -31,10 +33,12 @@ record Goal(Tenant tenant) {
         Shape shape = tenant.specs().shape();
         List<Pod> pods = tenant.cluster().livePods();
         expect(gaps, "the number of pods", pods.size(), shape.pods());
+        ClusterView status = tenant.cluster().view();
+        expect(gaps, "Available=False", status.conditions().contains("Available=False"), false);
         try {
             for (Pod pod : pods) {
                 ofPod(pod, gaps);
-                ofServer(pod, gaps);
+                ofServer(pod, status, gaps);
             }
             ofServices(pods, gaps);
         } catch (IOException | CertificateException e) {
@@ -69,6 +73,12 @@ record Goal(Tenant tenant) {
                 "a volume on " + name,
                 Claims.of(pod).isPresent(),
                 specs.shape().has(Feature.VOLUMES));
+        expect(
+                gaps,
+                "an exporter in " + name,
+                Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                        .anyMatch(container -> container.getName().equals("exporter")),
+                specs.shape().has(Feature.EXPORTER));
         if (specs.shape().has(Feature.ZONES)) {
             Node node = tenant.client()
                     .nodes()
@@ -79,11 +89,12 @@ record Goal(Tenant tenant) {
         }
     }
 
-    private void ofServer(Pod pod, List<String> gaps) throws IOException, CertificateException {
+    private void ofServer(Pod pod, ClusterView status, List<String> gaps) throws IOException, CertificateException {
         Shape shape = tenant.specs().shape();
         String name = pod.getMetadata().getName();
         String address = pod.getStatus().getPodIP();
         Map<String, Object> directives = new TreeMap<>(tenant.base().directives());
+        directives.putAll(tenant.specs().directives());
         if (shape.has(Feature.VOLUMES)) {
             directives.put("appendfsync", shape.has(Feature.FSYNC_ALWAYS) ? "always" : "everysec");
         }
@@ -101,6 +112,22 @@ record Goal(Tenant tenant) {
                     version + " on " + name,
                     server.call("INFO", "server").words().contains(version),
                     true);
+            expect(
+                    gaps,
+                    "the module on " + name,
+                    server.call("MODULE", "LIST").words().contains("hellotype"),
+                    shape.has(Feature.MODULES));
+            expect(
+                    gaps,
+                    "the role of " + name + " in the status",
+                    status.nodes().stream()
+                            .filter(node -> node.name().equals(name))
+                            .map(ClusterView.Node::role)
+                            .toList(),
+                    List.of(
+                            server.call("INFO", "replication").words().contains("role:master")
+                                    ? "primary"
+                                    : "replica"));
             if (tenant.certificate().isPresent()) {
                 expect(
                         gaps,

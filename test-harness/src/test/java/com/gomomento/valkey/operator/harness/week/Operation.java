@@ -36,6 +36,13 @@ enum Operation {
     /** Names an image that does not exist. */
     WRONG_IMAGE,
     PAUSE,
+    SWITCH_EXPORTER,
+    SWITCH_AUTOSCALING,
+    ADD_MODULE,
+    /** Adds {@code spec.backup}, and asks for the first backup at once. */
+    ADD_BACKUPS,
+    /** Names another ValkeyConfig, which needs new pods. */
+    CHANGE_CONFIG_REF,
     /** Replaces the last release of the operator with today's. Only the first day of a week has it, for all clusters. */
     UPGRADE_OPERATOR;
 
@@ -43,6 +50,8 @@ enum Operation {
         boolean hasSubject = switch (this) {
             case UPGRADE_VALKEY -> shape.has(Feature.VALKEY_8);
             case CHANGE_ZONES -> shape.has(Feature.ZONES);
+            case ADD_MODULE -> !shape.has(Feature.MODULES);
+            case ADD_BACKUPS -> !shape.has(Feature.BACKUPS);
             case CHANGE_USERS -> shape.has(Feature.USERS);
             case RENEW_CERTIFICATE -> shape.has(Feature.TLS);
             case CHANGE_STORAGE, RECREATE -> shape.has(Feature.VOLUMES);
@@ -61,6 +70,10 @@ enum Operation {
             case UPGRADE_VALKEY -> shape.with(Feature.VALKEY_8, false);
             case SWITCH_OUTSIDE -> shape.switching(Feature.OUTSIDE);
             case SWITCH_VOLUMES -> shape.switching(Feature.VOLUMES);
+            case SWITCH_EXPORTER -> shape.switching(Feature.EXPORTER);
+            case SWITCH_AUTOSCALING -> shape.switching(Feature.AUTOSCALING);
+            case ADD_MODULE -> shape.with(Feature.MODULES, true);
+            case ADD_BACKUPS -> shape.with(Feature.BACKUPS, true);
             case CHANGE_STORAGE -> shape.switching(Feature.FSYNC_ALWAYS);
             default -> shape;
         };
@@ -70,6 +83,18 @@ enum Operation {
     /** True if the data is copied anew, or another ValkeyCluster has it afterwards. The application stops meanwhile. */
     boolean movesData() {
         return this == RESTORE || this == RESTORE_IN_PLACE || this == IMPORT || this == RECREATE;
+    }
+
+    /** True for the changes of the set-up, which not all seeds draw. See {@link Week}. */
+    boolean changesSetUp() {
+        return switch (this) {
+            case SWITCH_EXPORTER, SWITCH_AUTOSCALING, ADD_MODULE, ADD_BACKUPS, CHANGE_CONFIG_REF -> true;
+            default -> false;
+        };
+    }
+
+    boolean asksForBackup() {
+        return this == TAKE_BACKUP || this == ADD_BACKUPS;
     }
 
     /** True if the user takes it back after the fault. */
@@ -86,9 +111,10 @@ enum Operation {
         return switch (this) {
             case ADD_SHARD, ADD_REPLICA -> after(before).pods() - before.pods();
             case ROLL, UPGRADE_VALKEY, CHANGE_ZONES, SWITCH_VOLUMES, RECREATE -> before.pods();
+            case SWITCH_EXPORTER, ADD_MODULE, CHANGE_CONFIG_REF -> before.pods();
             case RESTORE, IMPORT -> before.pods() + 1;
             case RESTORE_IN_PLACE -> 3;
-            case TAKE_BACKUP, WRONG_IMAGE -> 1;
+            case TAKE_BACKUP, ADD_BACKUPS, WRONG_IMAGE -> 1;
             default -> 0;
         };
     }

@@ -1,7 +1,5 @@
 package com.gomomento.valkey.operator.harness.week;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The fixed list of seeds, whose weeks together have every pair that {@link Coverage} allows. */
 final class Seeds {
@@ -30,29 +29,33 @@ final class Seeds {
                 .toList();
     }
 
-    /** Finds a short list. It takes the week with the most new pairs, again and again, and last a week of the guides. */
-    static List<Long> search() {
-        List<List<Enum<?>>> pairs = List.copyOf(Coverage.allowed());
+    /** Returns the list with further seeds for the pairs that it lacks. It adds the week with the most new pairs, again and again. */
+    static List<Long> search() throws IOException {
+        List<Long> seeds = new ArrayList<>(listed());
+        Coverage coverage = new Coverage();
+        seeds.forEach(seed -> Week.draw(seed).allDays().forEach(coverage::add));
+        List<List<Enum<?>>> pairs = coverage.missing();
         Map<List<Enum<?>>, Integer> index = new HashMap<>();
         pairs.forEach(pair -> index.put(pair, index.size()));
-        List<BitSet> weeks = LongStream.range(0, CANDIDATES)
+        List<BitSet> weeks = LongStream.range(Week.FIRST_WITH_SET_UP, Week.FIRST_WITH_SET_UP + CANDIDATES)
                 .mapToObj(seed -> {
                     BitSet bits = new BitSet();
                     Week.draw(seed)
                             .allDays()
                             .flatMap(day -> Coverage.pairsOf(day).stream())
-                            .forEach(pair -> bits.set(requireNonNull(index.get(pair))));
+                            .flatMap(pair -> Stream.ofNullable(index.get(pair)))
+                            .forEach(bits::set);
                     return bits;
                 })
                 .toList();
-        List<Long> seeds = new ArrayList<>();
+
         while (weeks.stream().anyMatch(week -> !week.isEmpty())) {
             BitSet best = Collections.max(weeks, Comparator.comparingInt(BitSet::cardinality));
-            seeds.add((long) weeks.indexOf(best));
+            seeds.add(Week.FIRST_WITH_SET_UP + weeks.indexOf(best));
             BitSet covered = (BitSet) best.clone();
             weeks.forEach(week -> week.andNot(covered));
         }
-        seeds.add(Week.FIRST_OF_GUIDES);
+
         return seeds;
     }
 }

@@ -26,6 +26,7 @@ import java.util.Optional;
 record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Optional<Guide> guide) {
 
     static final String DOMAIN = "shop.example.com";
+    static final String OTHER_CONFIG = "-other";
 
     private static final int EXPORTER_MEBIBYTES = 32;
 
@@ -45,6 +46,19 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Opt
     /** Returns the DNS name of the Service whose name has this ending. */
     String host(String ending) {
         return name() + ending + "." + namespace + ".svc.cluster.local";
+    }
+
+    String configName() {
+        return namespace + (hasOtherConfig() ? OTHER_CONFIG : "");
+    }
+
+    private boolean hasOtherConfig() {
+        return shape.times(Operation.CHANGE_CONFIG_REF) > 0;
+    }
+
+    /** Returns the directives that the ValkeyConfig adds to those of its base. Servers take this one only at their start. */
+    Map<String, Object> directives() {
+        return hasOtherConfig() ? Map.of("always-show-logo", "yes") : Map.of();
     }
 
     String tlsSecret() {
@@ -82,7 +96,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Opt
         return ofGuide().map(GuideSpecs::image).orElse(spec);
     }
 
-    /** The ValkeyImage and the ValkeyConfig have the name of the namespace. */
+    /** The ValkeyImage has the name of the namespace. */
     Map<String, Object> config(String base) {
         Map<String, Object> spec = new HashMap<>(Map.of(
                 "baseRef", base, "imageRef", namespace, "resources", resources(serverMillicores(), memoryMebibytes())));
@@ -94,6 +108,9 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Opt
                             "docker.io/local/redis-exporter:1",
                             "resources",
                             resources(exporterMillicores(), EXPORTER_MEBIBYTES)));
+        }
+        if (hasOtherConfig()) {
+            spec.put("valkey", directives());
         }
         if (sidecar) {
             spec.put(
@@ -112,7 +129,7 @@ record Specs(String namespace, Shape shape, int millicores, boolean sidecar, Opt
     }
 
     Map<String, Object> cluster(String role, Map<String, Object> store) {
-        Map<String, Object> spec = new HashMap<>(Manifests.cluster(namespace, shape.shards(), shape.replicas()));
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(configName(), shape.shards(), shape.replicas()));
         for (Feature feature : shape.features()) {
             spec.putAll(
                     switch (feature) {

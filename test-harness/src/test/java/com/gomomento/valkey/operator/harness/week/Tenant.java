@@ -113,7 +113,10 @@ final class Tenant implements AutoCloseable {
 
     /** Does what has to be over before the operation begins. */
     void prepare(Day day) {
-        makeRoom(specs.with(day.after()), day.mostPods());
+        // The old pods count against the quota until they are replaced.
+        boolean dropsExporter =
+                day.before().has(Feature.EXPORTER) && !day.after().has(Feature.EXPORTER);
+        makeRoom(dropsExporter ? specs : specs.with(day.after()), day.mostPods());
         switch (day.operation()) {
             case RESTORE -> discard(cluster);
             case RESTORE_IN_PLACE -> {
@@ -136,6 +139,10 @@ final class Tenant implements AutoCloseable {
                 cluster.annotate(PREFIX + "rotate-credentials", Instant.now().toString());
             case RENEW_CERTIFICATE -> issueCertificate();
             case TAKE_BACKUP -> backups.ask(cluster);
+            case ADD_BACKUPS -> {
+                applyAll();
+                backups.ask(cluster);
+            }
             case RESTORE -> moveTo(Map.of("restore", Map.of("backupRef", backups.newest())));
             case RESTORE_IN_PLACE -> backups.askForRestore(cluster);
             case IMPORT -> {
@@ -255,7 +262,7 @@ final class Tenant implements AutoCloseable {
     }
 
     private HasMetadata shared(ValkeyKind kind, Map<String, Object> spec) {
-        return Manifests.object(kind, "", scenario.namespace(), spec);
+        return Manifests.object(kind, "", kind == ValkeyKind.CONFIG ? specs.configName() : scenario.namespace(), spec);
     }
 
     private void apply(HasMetadata object) {
@@ -269,7 +276,10 @@ final class Tenant implements AutoCloseable {
     @Override
     public void close() {
         scenario.close();
-        client().resource(shared(ValkeyKind.CONFIG, Map.of())).delete();
+        for (String ending : List.of("", Specs.OTHER_CONFIG)) {
+            client().resource(Manifests.object(ValkeyKind.CONFIG, "", scenario.namespace() + ending, Map.of()))
+                    .delete();
+        }
         client().resource(shared(ValkeyKind.IMAGE, Map.of())).delete();
     }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.week;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.harness.scenario.History;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.SecretScan;
 import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -37,7 +38,10 @@ final class TenantRun implements AutoCloseable {
     TenantRun(Tenant tenant, Day first) {
         this.tenant = tenant;
         this.application = new Application(tenant::router, first.before().has(Feature.MODULES), first.pick());
-        this.checks = new Checks(tenant, application);
+        this.checks = new Checks(
+                tenant,
+                application,
+                SecretScan.of(tenant.scenario().bench(), tenant.scenario().namespace()));
         this.day = first;
         this.cost = new Cost(first);
         history().onPod(this::noteCrash);
@@ -77,6 +81,7 @@ final class TenantRun implements AutoCloseable {
         lossReported = false;
         history().note("==== " + day + ", on " + day.before());
         noteShards();
+        checks.noteSecrets();
         passwordBefore = tenant.cluster().operatorLogin().password();
         application.start();
         // Otherwise the edit's retention would have nothing to delete. No backup would end once the disk is full.
@@ -148,16 +153,13 @@ final class TenantRun implements AutoCloseable {
         tenant.acknowledgeLoss();
         application.burst(DAILY_CHANGES);
         // A fault may make a backup fail. The next one must not.
-        if (day.operation() == Operation.TAKE_BACKUP && !tenant.backups().awaitEnd()) {
+        if (day.operation().asksForBackup() && !tenant.backups().awaitEnd()) {
             tenant.backups().take(tenant.cluster());
         }
         checks.keepsBackups();
         ensureBackup();
-        return lost;
-    }
-
-    void endWeek() {
         checks.leaksNothing();
+        return lost;
     }
 
     private void ensureBackup() {

@@ -23,6 +23,9 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     /** The weeks from this seed on begin with the manifests of the production guides. Fresh seeds are lower. */
     static final long FIRST_OF_GUIDES = 999_000_000;
 
+    /** Lower seeds draw no changes of the set-up, so that the weeks which are known to find certain faults stay as they are. */
+    static final long FIRST_WITH_SET_UP = 100_000;
+
     private static final List<Guide> GUIDES = List.of(Guide.values());
     private static final int CLUSTERS = 4;
 
@@ -37,6 +40,13 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
         boolean ofGuides = seed >= FIRST_OF_GUIDES;
         List<Shape> shapes = ofGuides ? shapesOfGuides() : shapes(random);
         boolean upgrades = !ofGuides && random.nextInt(5) < 2;
+        boolean changesSetUp = !ofGuides && seed >= FIRST_WITH_SET_UP;
+        boolean setUpFirst = changesSetUp && random.nextInt(10) == 0;
+        List<Operation> possible = Arrays.stream(Operation.values())
+                .filter(operation -> operation != Operation.UPGRADE_OPERATOR)
+                .filter(operation -> !ofGuides || operation != Operation.SWITCH_VOLUMES)
+                .filter(operation -> changesSetUp || !operation.changesSetUp())
+                .toList();
         List<List<Day>> clusters =
                 shapes.stream().<List<Day>>map(_ -> new ArrayList<>()).toList();
         for (int day = 0; day < DAYS; day++) {
@@ -44,8 +54,9 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
             for (int i = 0; i < shapes.size(); i++) {
                 Shape shape = shapes.get(i);
                 List<Day> days = clusters.get(i);
-                Operation operation =
-                        upgrades && day == 0 ? Operation.UPGRADE_OPERATOR : operation(shape, days, ofGuides, random);
+                Operation operation = upgrades && day == 0
+                        ? Operation.UPGRADE_OPERATOR
+                        : operation(possible, shape, setUpFirst, random);
                 Fault fault = ofDay.isShared()
                         ? ofDay
                         : pick(
@@ -81,13 +92,12 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     }
 
     /** No cluster has an operation twice in a week, so that more of them meet. */
-    private static Operation operation(Shape shape, List<Day> earlier, boolean keepsVolumes, Random random) {
-        return pick(
-                Arrays.stream(Operation.values())
-                        .filter(operation -> operation != Operation.UPGRADE_OPERATOR && operation.suits(shape))
-                        .filter(operation -> !keepsVolumes || operation != Operation.SWITCH_VOLUMES)
-                        .filter(operation -> earlier.stream().noneMatch(day -> day.operation() == operation)),
-                random);
+    private static Operation operation(List<Operation> possible, Shape shape, boolean setUpFirst, Random random) {
+        List<Operation> open = possible.stream()
+                .filter(operation -> operation.suits(shape) && shape.times(operation) == 0)
+                .toList();
+        boolean onlySetUp = setUpFirst && open.stream().anyMatch(Operation::changesSetUp);
+        return pick(open.stream().filter(operation -> !onlySetUp || operation.changesSetUp()), random);
     }
 
     private static <T> T pick(Stream<T> choices, Random random) {

@@ -58,7 +58,7 @@ final class WeekRun {
                 play(day);
             }
             restoreLastBackups();
-            each((_, run) -> run.endWeek());
+
             bench.audit().takeForbidden().forEach(request -> failures.add("the operator lacks a right: " + request));
             failures.addAll(LogLine.problems(bench.log().takeNew(), onStandardError -> false));
         } finally {

@@ -84,7 +84,7 @@ class WeekTest {
 
     @Test
     void eachDayBeginsWhereTheLastOneEndedAndAsksForWhatIsAllowed() {
-        for (long seed = 0; seed < 200; seed++) {
+        for (long seed = Week.FIRST_WITH_SET_UP - 200; seed < Week.FIRST_WITH_SET_UP + 200; seed++) {
             for (List<Day> days : Week.draw(seed).clusters()) {
                 for (int day = 1; day < days.size(); day++) {
                     assertThat(days.get(day).before())

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A replica overflows its buffer in every full sync, so its primary would fork again and again. The operator waits two minutes before it
- * says so, and this test runs only when it is asked for by name: {@code ./dev test it FailingFullSync}.
+ * says so.
  */
 @ScenarioTest
 @LeavesOperatorAlone
-class FailingFullSync {
+class FailingFullSyncIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String BUFFER = "client-output-buffer-limit";

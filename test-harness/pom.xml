@@ -42,7 +42,6 @@
       <id>it</id>
       <properties>
         <it.execution>named</it.execution>
-        <it.reruns>1</it.reruns>
         <skipITs>false</skipITs>
       </properties>
       <build>
@@ -57,12 +56,9 @@
               <tempDir>failsafe-${it.execution}</tempDir>
               <!-- The file system's order differs from one checkout to the next, and scenarios share their Kubernetes. -->
               <runOrder>alphabetical</runOrder>
-              <!-- SecondTry allows this only after a missed time limit. A second try that passes is listed as a flake. -->
-              <rerunFailingTestsCount>${it.reruns}</rerunFailingTestsCount>
               <properties>
                 <!-- Only classes that say so run beside others: scenarios wait most of their time. -->
                 <configurationParameters>
-                  junit.jupiter.extensions.autodetection.enabled = true
                   junit.jupiter.execution.parallel.enabled = true
                   junit.jupiter.execution.parallel.config.strategy = fixed
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 4
@@ -123,7 +119,6 @@
                   <environmentVariables>
                     <VALKEY_OPERATOR_SOAK_DAYS>1</VALKEY_OPERATOR_SOAK_DAYS>
                   </environmentVariables>
-                  <rerunFailingTestsCount>0</rerunFailingTestsCount>
                 </configuration>
               </execution>
               <execution>

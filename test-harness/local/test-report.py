@@ -1,9 +1,8 @@
 #!/usr/bin/env python3
-"""test-report.py SINCE FOLDER...: prints the slowest tests, the flaky ones, and those that failed.
+"""test-report.py SINCE FOLDER...: prints the slowest tests and those that failed.
 
 Reads the XML reports of Surefire and Failsafe below each FOLDER. Ignores reports that are older than SINCE, in seconds since
-1970. A flaky test failed first and passed when the same build ran it again. Failures come last, because CI may keep only the end
-of its output.
+1970. Failures come last, because CI may keep only the end of its output.
 """
 
 from __future__ import annotations
@@ -19,11 +18,10 @@ LINES_OF_REASON = 6
 
 
 class Test(NamedTuple):
-    """One test of a report, with its failed tries."""
+    """One test of a report, with its failures."""
 
     seconds: float
     name: str
-    flakes: list[ElementTree.Element]
     failures: list[ElementTree.Element]
 
 
@@ -47,7 +45,6 @@ def tests(path: pathlib.Path) -> Iterator[Test]:
         yield Test(
             float(case.get("time", "0").replace(",", "")),
             case.get("classname", "").rsplit(".", 1)[-1] + "." + case.get("name", ""),
-            case.findall("flakyFailure") + case.findall("flakyError"),
             case.findall("failure") + case.findall("error"),
         )
 
@@ -74,13 +71,10 @@ def main() -> None:
     print(f"The {len(found[:SHOWN])} slowest of {len(found)} tests, in seconds:")
     for test in found[:SHOWN]:
         print(f"  {test.seconds:7.1f}  {test.name}")
-    for title, tries in (
-        ("Flaky tests, which failed first and passed when run again", [(test.name, test.flakes[0]) for test in found if test.flakes]),
-        ("Failed tests", [(test.name, test.failures[0]) for test in found if test.failures]),
-    ):
-        print(f"{title}: {len(tries)}")
-        for name, failure in tries[:SHOWN]:
-            explain(name, failure)
+    failed = [test for test in found if test.failures]
+    print(f"Failed tests: {len(failed)}")
+    for test in failed[:SHOWN]:
+        explain(test.name, test.failures[0])
 
 
 if __name__ == "__main__":

@@ -37,7 +37,7 @@ test_group() {
 
 # test_named TEST...: only these, in the instance NAME-test.
 test_named() {
-    local test reruns=()
+    local test
     for test in "$@"; do
         [ "$(find "$ROOT/test-harness/src/test" -name "${test%%#*}.java")" ] ||
             die "test it: no test '$test'; they are the classes in test-harness/src/test"
@@ -46,9 +46,7 @@ test_named() {
     prepare_integration_tests
     prepare_parts operator
     if [[ $* == *"$POLICY_TEST"* ]]; then ensure_kube_router; fi
-    # For Soak, a missed time limit is a cluster that has not come back.
-    [ "$*" != Soak ] || reruns=(-Dit.reruns=0)
-    maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false "${reruns[@]}"
+    maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
 }
 

@@ -143,7 +143,7 @@ run_part() {
     printf '%-15s %s %8s s\n' "${name# }" $result "$(seconds_since "$start")" >>"$RESULTS"
 }
 
-# report_tests START: prints the slowest, flaky and failed tests of those that ran since START, in milliseconds. A report that can't
+# report_tests START: prints the slowest and the failed tests of those that ran since START, in milliseconds. A report that can't
 # be read must not fail the run, because the tests have their own result.
 report_tests() {
     "$LOCAL/test-report.py" "$(($1 / 1000))" "$ROOT"/*/target "$ROOT"/*/*/target || say "  no report of the slowest tests"

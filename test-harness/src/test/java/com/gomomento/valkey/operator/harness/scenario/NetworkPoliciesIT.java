@@ -142,10 +142,14 @@ class NetworkPoliciesIT {
 
     private static void assertServesTheBackup(Scenario scenario, String host) {
         for (String key : List.of("a", "b")) {
-            Patience.untilNone(LIMIT, WaitedInVain.FOR_DATA + key + " at " + host, () -> {
-                String answer = cli(scenario, host, "getset " + key + " good");
+            Patience.untilNone(LIMIT, key + " at " + host, () -> {
+                String answer = cli(scenario, host, "get " + key);
                 return answer.equals("good") ? List.of() : List.of(answer);
             });
+            Patience.until(
+                    LIMIT,
+                    "a write at " + host,
+                    () -> cli(scenario, host, "getset " + key + " good").equals("good"));
         }
     }
 

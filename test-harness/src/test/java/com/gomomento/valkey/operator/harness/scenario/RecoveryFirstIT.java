@@ -129,8 +129,7 @@ class RecoveryFirstIT {
         Patience.until(
                 LIMIT, "the refill", () -> backups.status(shop, "restore.state").equals("Completed"));
 
-        Patience.untilNone(
-                LIMIT, WaitedInVain.FOR_DATA + "the lost slots to be open", () -> canaries.problems(_ -> true));
+        Patience.untilNone(LIMIT, "the lost slots to be open", () -> canaries.problems(_ -> true));
         assertThat(backups.condition(shop, "DataLost")).contains("backup before");
     }
 
@@ -158,8 +157,7 @@ class RecoveryFirstIT {
 
         Patience.until(
                 LIMIT, "the refill", () -> backups.status(shop, "restore.state").equals("Completed"));
-        Patience.untilNone(
-                LIMIT, WaitedInVain.FOR_DATA + "the lost slots to be open", () -> canaries.problems(_ -> true));
+        Patience.untilNone(LIMIT, "the lost slots to be open", () -> canaries.problems(_ -> true));
         assertThat(scenario.requests())
                 .as("the quota has refused the mover")
                 .anyMatch(request -> request.name().equals("shop-restore") && request.code() == 403);

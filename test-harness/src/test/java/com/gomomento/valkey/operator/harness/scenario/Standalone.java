@@ -64,7 +64,7 @@ public record Standalone(Scenario scenario, ValkeyClusterHandle cluster, Door do
     void awaitKey(String service, String key) {
         Patience.until(
                 LIMIT,
-                WaitedInVain.FOR_DATA + key + " at " + service,
+                key + " at " + service,
                 () -> call(host(service), "GET", key).equals(new Reply.Text(key)));
     }
 

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.StandalonePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
-import com.gomomento.valkey.operator.harness.scenario.WaitedInVain;
 import com.gomomento.valkey.operator.valkey.GlideValkeyPort;
 import java.time.Duration;
 import java.util.List;
@@ -74,9 +73,7 @@ class StandalonePortIT extends RealServers {
                     "the shutdown to begin",
                     () -> session.look() instanceof StandaloneReport.Answer now && now.stopping());
             Patience.until(
-                    LIMIT,
-                    WaitedInVain.FOR_DATA + "the last write",
-                    () -> heir.call("GET", "key").equals("last"));
+                    LIMIT, "the last write", () -> heir.call("GET", "key").equals("last"));
             assertThat(session.awaitEnd()).isFalse();
             session.shutdownNow();
             assertThat(session.awaitEnd()).isTrue();

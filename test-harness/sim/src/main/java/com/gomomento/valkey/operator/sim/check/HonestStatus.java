@@ -146,6 +146,12 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
             return;
         }
         Optional<ClusterStatus> status = after.cluster().status();
+        check(
+                status.filter(HonestStatus::active)
+                        .flatMap(told -> told.condition(ClusterStatus.AVAILABLE))
+                        .filter(available -> !available.holds())
+                        .isEmpty(),
+                "a status is Active, but not Available");
         Optional<ClusterStatus> earlier = before.cluster().status();
         boolean turned = status.filter(HonestStatus::active).isPresent()
                 && (earlier.filter(HonestStatus::active).isEmpty()

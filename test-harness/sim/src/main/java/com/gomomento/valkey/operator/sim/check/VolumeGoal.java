@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
@@ -67,8 +68,14 @@ public final class VolumeGoal {
         return truth.api()
                 .readerImage()
                 .name()
-                .filter(_ -> notes.isEmpty() || notes.stream().allMatch(note -> note.contains("FAILED")))
+                .filter(image -> notes.stream().noneMatch(note -> isFinal(note, image)))
                 .map(image -> "the trials of image " + image + " are " + notes);
+    }
+
+    /** A trial of an earlier image is followed by another one. An undecided one is repeated only after the end of a world. */
+    private static boolean isFinal(String note, String image) {
+        String ending = Fingerprint.of(image, "[]").hex().substring(0, 5);
+        return note.contains("UNDECIDED") || (note.contains("PASSED") && note.contains("-trial-" + ending));
     }
 
     private static boolean isRetained(Stored claim, Stored cluster) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     /** Three Kubernetes nodes offer 2,000 each on the smallest machine. The rest is for operators, and for pods that need a certain node. */
     private static final int MILLICORES = 4_800;
 
+    private static final int MILLICORES_OF_A_NODE = 1_800;
     private static final int MOST_MILLICORES_OF_A_POD = 250;
 
     static Week draw(long seed) {
@@ -115,13 +117,25 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
     }
 
     private static int fairMillicores(List<List<Day>> clusters) {
-        int pods = IntStream.range(0, DAYS)
+        int fitting = Math.min(
+                MILLICORES / onFullestDay(clusters, Day::mostPods),
+                MILLICORES_OF_A_NODE / Math.max(1, onFullestDay(clusters, Week::podsInOneZone)));
+        return Math.min(MOST_MILLICORES_OF_A_POD, fitting);
+    }
+
+    /** All clusters with zones share one of their two zones, which is a single Kubernetes node. */
+    private static int podsInOneZone(Day day) {
+        return day.before().has(Feature.ZONES) ? Math.ceilDiv(day.mostPods(), 2) : day.mostPods() / 3;
+    }
+
+    private static int onFullestDay(List<List<Day>> clusters, ToIntFunction<Day> pods) {
+        return IntStream.range(0, DAYS)
                 .map(day -> clusters.stream()
-                        .mapToInt(days -> days.get(day).mostPods())
+                        .map(days -> days.get(day))
+                        .mapToInt(pods)
                         .sum())
                 .max()
                 .orElseThrow();
-        return Math.min(MOST_MILLICORES_OF_A_POD, MILLICORES / pods);
     }
 
     boolean beginsWithLastRelease() {

@@ -76,10 +76,13 @@ public final class NetworkCut implements AutoCloseable {
                     .collect(Collectors.joining("; ")));
         }
 
-        /** Those of the cluster bus, whose connections are reset and refused. */
+        /**
+         * Those of the cluster bus, whose connections are reset and refused. The peers' own resets get through. Without them, a
+         * connection with unacknowledged data would stay open at this end for a quarter of an hour.
+         */
         public static Traffic resettingTheBus() {
-            return new Traffic("tcp dport " + BUS_PORT + " reject with tcp reset; tcp sport " + BUS_PORT
-                    + " tcp flags & rst == 0 reject with tcp reset");
+            String reset = BUS_PORT + " tcp flags & rst == 0 reject with tcp reset";
+            return new Traffic("tcp dport " + reset + "; tcp sport " + reset);
         }
 
         /** Those of these pods that carry data. Connections are opened as ever. */

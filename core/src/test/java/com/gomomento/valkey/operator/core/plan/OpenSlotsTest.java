@@ -15,6 +15,8 @@ import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves key by key that have stopped half way. */
 class OpenSlotsTest {
@@ -305,5 +307,24 @@ class OpenSlotsTest {
         scene.nodes.forEach(node -> node.directives = Optional.of("cluster-databases 16\n"));
         open(source, target.id, true);
         isMove(only(scene.plan(), ValkeyAction.MoveSlots.class), source, target, two);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aMoveStaysBetweenItsEndsWhenOneOfTheirShardsGetsASecondPrimary(int shard) {
+        SceneNode first = scene.node(shard, 0);
+        SceneNode second = scene.node(shard, 1);
+        second.follows = Optional.empty();
+        second.slots = first.slots.first(4);
+        second.epoch = 21;
+        first.slots = first.slots.minus(second.slots);
+        open(source, target.id, true);
+        open(target, source.id, false);
+
+        Plan plan = scene.plan();
+
+        assertThat(actions(plan, ValkeyAction.MoveSlots.class)).hasSize(1);
+        assertThat(VolumeScene.said(plan)).contains("moving 2 open slots from " + source.name + " to " + target.name);
+        assertThat(actions(plan, ValkeyAction.CloseSlots.class)).isEmpty();
     }
 }

@@ -11,11 +11,13 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Gap: slots are open, because a move key by key has stopped half way.
@@ -67,7 +69,7 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static void sendOn(Member source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
-        Optional<Member> target = successor(peer, situation);
+        Optional<Member> target = member(peer, situation).flatMap(named -> importer(named, slots, situation));
         if (target.isPresent()) {
             move(source, target.get(), slots, situation, draft);
         } else if (gone(peer, situation)) {
@@ -80,10 +82,9 @@ public final class OpenSlotsRule implements Rule.Repair {
 
     private static void fetch(
             Member member, NodeId peer, SlotSet slots, SlotSet openOnPrimaries, Situation situation, Draft draft) {
-        Optional<Member> target = isPrimary(member)
-                ? Optional.of(member)
-                : situation.shardOf(member).lead();
-        Optional<Member> source = successor(peer, situation);
+        Optional<Member> target = isPrimary(member) ? Optional.of(member) : importer(member, slots, situation);
+        Optional<Member> source = member(peer, situation)
+                .flatMap(named -> primary(named, owner -> owner.slots().intersects(slots), situation));
         // Some of these slots may have another owner by now.
         SlotSet there = source.map(owner -> slots.and(owner.slots())).orElse(SlotSet.EMPTY);
         SlotSet elsewhere = slots.minus(there);
@@ -167,9 +168,23 @@ public final class OpenSlotsRule implements Rule.Repair {
         return member.answer().orElseThrow().role() == Role.PRIMARY;
     }
 
-    /** Returns the live lead of the shard that this node id belongs to. */
-    private static Optional<Member> successor(NodeId id, Situation situation) {
-        return member(id, situation).flatMap(member -> situation.shardOf(member).lead());
+    private static Optional<Member> importer(Member mate, SlotSet slots, Situation situation) {
+        return primary(
+                mate,
+                owner -> owner.self().orElseThrow().openSlots().stream()
+                        .anyMatch(open -> !open.outgoing() && slots.contains(open.slot())),
+                situation);
+    }
+
+    /** Returns the live lead of a member's shard, unless only a second primary with other slots has keys of the move. */
+    private static Optional<Member> primary(Member mate, Predicate<Member> hasKeys, Situation situation) {
+        Shard shard = situation.shardOf(mate);
+        return shard.lead()
+                .map(lead -> shard.live().stream()
+                        .filter(second -> second.ownsSlots() && !second.slots().intersects(lead.slots()))
+                        .filter(second -> hasKeys.test(second) && !hasKeys.test(lead))
+                        .findFirst()
+                        .orElse(lead));
     }
 
     private static boolean gone(NodeId id, Situation situation) {

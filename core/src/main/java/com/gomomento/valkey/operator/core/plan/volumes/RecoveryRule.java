@@ -51,6 +51,10 @@ public final class RecoveryRule implements Rule.Repair {
             return;
         }
         SkippedVolumes skipped = new SkippedVolumes(situation);
+        // No outage has these, so no start would note them.
+        volumes.own().stream()
+                .filter(volume -> skipped.has(volume) && StrayVolumes.isDisplaced(volume, situation))
+                .forEach(volume -> SkippedVolumes.note(volume, draft));
         List<Outage> outages = Outage.all(situation, skipped);
         PossiblePromotions promotions = new PossiblePromotions(situation, outages);
         VolumeReaders.keepFor(
@@ -132,7 +136,7 @@ public final class RecoveryRule implements Rule.Repair {
                     draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
-                best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, draft));
+                best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));
                 StrayVolumes.noteSlotsLeft(outage, start, draft);
                 LastPod.noteReader(best.volume(), situation, draft);
                 create(outage, start, chosen, situation, draft);
@@ -141,9 +145,13 @@ public final class RecoveryRule implements Rule.Repair {
     }
 
     /** Copies what the volume's {@code nodes.conf} says into its notes. */
-    private static void noteNodesConf(CandidateVolume best, Reading.Nodes nodes, Draft draft) {
+    private static void noteNodesConf(CandidateVolume best, Reading.Nodes nodes, Situation situation, Draft draft) {
         if (best.isOfPrimary()) {
             draft.volumes().note(best.volume(), VolumeNotes.EARLIER_EPOCH, Long.toString(nodes.currentEpoch()));
+        }
+        // Its files may still have slots of the live primary. With those in its note, it would count as superseded.
+        if (StrayVolumes.isDisplaced(best.volume(), situation)) {
+            return;
         }
         // The note may be from before an election, and another power cut may leave nodes.conf unreadable.
         draft.volumes().note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position()));

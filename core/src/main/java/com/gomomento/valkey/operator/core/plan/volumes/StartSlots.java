@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * keys each.
  *
  * <ol>
- *   <li>A slot stays with a live owner. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica.
+ *   <li>A slot stays with a live owner, also one of the volume's own shard. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica.
  *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move. So are those of {@link NotedMoves}.
  * </ol>
  */
@@ -52,6 +52,11 @@ final class StartSlots {
             return runs
                     || (lastPrimary && !candidate.led())
                     || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
+        }
+
+        boolean ownsOrImports(int slot) {
+            return position.slots().contains(slot)
+                    || open.stream().anyMatch(mark -> !mark.outgoing() && mark.slot() == slot);
         }
 
         /** True if this is another primary of the volume's shard, and slots were open between the two. See {@link StrayVolumes}. */
@@ -78,6 +83,7 @@ final class StartSlots {
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
     private final Map<ShardId, List<OpenSlot>> noted = new HashMap<>();
+    private final Map<ShardId, List<Owner>> livePrimaries = new HashMap<>();
     private final long epochBase;
 
     StartSlots(Situation situation, List<Outage> outages) {
@@ -124,13 +130,10 @@ final class StartSlots {
                 .filter(member -> member.follows().isEmpty())
                 .toList();
         List<Member> heirs = shard.owner().isPresent() ? List.of() : Succession.followers(shard, situation);
-        Stream.concat(primaries.stream(), heirs.stream())
-                .forEach(member -> owners.add(new Owner(
-                        shard.id(),
-                        VolumeNotesRule.position(member, true),
-                        member.follows().isEmpty() || !standalone,
-                        false,
-                        member.self().orElseThrow().openSlots())));
+        Stream.concat(primaries.stream(), heirs.stream()).forEach(member -> owners.add(running(member)));
+        livePrimaries.put(
+                shard.id(),
+                primaries.stream().filter(Member::ownsSlots).map(this::running).toList());
         shard.members().stream()
                 .filter(situation.missing()::reachedByPeers)
                 .flatMap(member -> member.nodeId().stream())
@@ -141,6 +144,15 @@ final class StartSlots {
                         false,
                         List.of())));
         shard.lead().ifPresent(lead -> leads.put(shard.id(), lead.liveId()));
+    }
+
+    private Owner running(Member member) {
+        return new Owner(
+                member.shard(),
+                VolumeNotesRule.position(member, true),
+                member.follows().isEmpty() || !standalone,
+                false,
+                member.self().orElseThrow().openSlots());
     }
 
     /** Returns the config epoch with which a shard starts. It is the same for every operator that knows the same. */
@@ -161,10 +173,18 @@ final class StartSlots {
         List<Owner> merging = Stream.concat(owners.stream(), secondPrimaries.stream())
                 .filter(owner -> owner.mergesWith(best))
                 .toList();
-        List<Owner> rivals = Stream.concat(others.stream(), merging.stream()).toList();
+        // A shard has such primaries after a PartialFailover.
+        List<Owner> successors = livePrimaries.getOrDefault(shard, List.of()).stream()
+                .filter(owner ->
+                        !owner.mergesWith(best) && owner.position().slots().intersects(best.slots()))
+                .toList();
+        List<Owner> rivals =
+                Stream.of(others, merging, successors).flatMap(List::stream).toList();
         SlotSet claimed = union(rivals.stream());
         SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
-        Collection<OpenSlot> marks = marks(best, others, merging);
+        List<OpenSlot> marks = marks(best, others, merging).stream()
+                .filter(mark -> successors.stream().noneMatch(owner -> owner.ownsOrImports(mark.slot())))
+                .toList();
         // The source has given these slots up, and the target had not yet saved that it owns them.
         SlotSet arrived = SlotSet.union(marks.stream()
                         .filter(open -> !open.outgoing())
@@ -182,9 +202,9 @@ final class StartSlots {
         }
         Reading reading = best.reading().orElseThrow();
         // The other end of a move knows the server by its id. Any other server gets a new one, because peers may have
-        // forgotten the old.
+        // forgotten the old. With its id it would keep its shard id, which a live successor has, too.
         NodeId id = best.position()
-                .filter(_ -> !open.isEmpty())
+                .filter(_ -> !open.isEmpty() && successors.isEmpty())
                 .map(Position::id)
                 .orElseGet(() -> new NodeId(
                         Fingerprint.sha256Hex((best.volume().uid() + reading.stamp()).getBytes(StandardCharsets.UTF_8))

@@ -32,13 +32,14 @@ final class StrayVolumes {
 
     /**
      * True if a primary's volume has slots that nobody serves or copies, while its shard has an owner with other slots. That owner was a
-     * stray and has been promoted. The shard then needs a second primary, until the slots have moved.
+     * stray and has been promoted, or see {@link PartialFailover}. The shard then needs a second primary, until the slots have moved.
      */
     static boolean isDisplaced(Volume volume, Situation situation) {
         return VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                && VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT
                 && VolumeNotesRule.owner(volume, situation).isPresent()
-                && VolumeNotes.position(volume)
+                && PartialFailover.remainder(volume, situation)
+                        .or(() -> VolumeNotes.position(volume)
+                                .filter(_ -> VolumeNotes.standing(volume) == VolumeNotes.Standing.CURRENT))
                         .filter(position -> position.role() == Role.PRIMARY && isAbandoned(position.slots(), situation))
                         .isPresent();
     }

@@ -77,6 +77,11 @@ public final class VolumeNotesRule implements Rule.Repair {
         }
         PrimaryEndpointSlice.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
+        // Peers forget the dead server once its volume has started again.
+        PartialFailover.remainder(volume, situation).ifPresent(position -> {
+            notes.put(VolumeNotes.POSITION, VolumeNotes.text(position));
+            notes.put(VolumeNotes.STANDING, Standing.CURRENT.name());
+        });
         if (user.isEmpty()
                 && !SkippedVolumes.isNoted(volume)
                 && isOutranked(volume, situation)
@@ -137,12 +142,13 @@ public final class VolumeNotesRule implements Rule.Repair {
                 .isPresent();
     }
 
-    /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data, and the data is not displaced. */
+    /** True if a volume's shard has a live primary whose epoch is no lower than that of the volume's data, and no slots have stayed with the volume. */
     static boolean isOutranked(Volume volume, Situation situation) {
         return owner(volume, situation)
                         .filter(owner -> !hasHigherEpoch(volume, owner))
                         .isPresent()
-                && !StrayVolumes.isDisplaced(volume, situation);
+                && !StrayVolumes.isDisplaced(volume, situation)
+                && !PartialFailover.isPossible(volume, situation);
     }
 
     /** False for the volume of a replica that was never seen with a complete file. */

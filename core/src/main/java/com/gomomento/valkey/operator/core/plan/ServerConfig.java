@@ -132,14 +132,12 @@ public final class ServerConfig {
                     "oom-score-adj", "yes",
                     "oom-score-adj-values", "0 0 800")));
 
-    private static final String NODE_TIMEOUT = NodeTimeout.DIRECTIVE;
-
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>(Map.of(
             // The cache is lost with its pod, so it gains nothing from snapshots, and a fork doubles its memory.
             "save",
             "\"\"",
             // After 5 s the engine declares a primary dead; see docs/adr/0006-cluster-node-timeout.md.
-            NODE_TIMEOUT,
+            NodeTimeout.DIRECTIVE,
             Long.toString(NodeTimeout.DEFAULT_MILLIS),
             // A replica misses a silent primary after 2 s.
             PING_PERIOD,
@@ -317,7 +315,7 @@ public final class ServerConfig {
         names.addAll(COPY_DEFAULTS.keySet());
         names.add(BUFFER_LIMIT);
         names.add(PING_PERIOD);
-        names.add(NODE_TIMEOUT);
+        names.add(NodeTimeout.DIRECTIVE);
         names.add(ON_FAILED_COMMAND);
         pod.details().volume().ifPresent(_ -> names.addAll(VolumeDirectives.AT_RUN_TIME));
         if (pod.annotations().containsKey(Start.ANNOTATION)) {
@@ -342,7 +340,7 @@ public final class ServerConfig {
         return COPY_DEFAULTS.containsKey(directive)
                 || directive.equals(BUFFER_LIMIT)
                 || directive.equals(PING_PERIOD)
-                || directive.equals(NODE_TIMEOUT)
+                || directive.equals(NodeTimeout.DIRECTIVE)
                 || directive.equals(ON_FAILED_COMMAND)
                 || VolumeDirectives.AT_RUN_TIME.contains(directive);
     }
@@ -415,7 +413,7 @@ public final class ServerConfig {
 
     /** Returns the time after which a server flags an unreachable node as failing. */
     public static Duration nodeTimeout(ClusterSpec spec) {
-        return Duration.ofMillis(number(spec, NODE_TIMEOUT, 15_000));
+        return Duration.ofMillis(number(spec, NodeTimeout.DIRECTIVE, 15_000));
     }
 
     /** Returns the number that a directive is set to. If it is not written as a number, returns what servers use without it. */

@@ -63,7 +63,7 @@ public final class FollowRule implements Rule.Repair {
                     draft.act(new ValkeyAction.BumpEpoch(lead.name(), lead.liveId()));
                 }
                 if (!member.is(lead)
-                        && !isBelievedOwner(member, situation)
+                        && !mayOwnSlots(member, situation)
                         && !member.follows().equals(Optional.of(lead.liveId()))
                         && Succession.copiedFrom(member, situation).isEmpty()) {
                     Optional<String> obstacle = Filling.mayFollow(member, situation)
@@ -82,7 +82,7 @@ public final class FollowRule implements Rule.Repair {
     }
 
     /** A peer that has never heard from a dead primary keeps that primary's slots with its predecessor, and no gossip corrects that. */
-    private static boolean isBelievedOwner(Member member, Situation situation) {
+    private static boolean mayOwnSlots(Member member, Situation situation) {
         SlotSet passedOn = member.follows()
                 .filter(primary -> situation.standing(primary).isEmpty() && situation.unsettledFor(PATIENCE))
                 .map(situation::believedSlots)

@@ -64,14 +64,14 @@ public final class MembershipRule implements Rule.Repair {
                 continue;
             }
             List<Seat> leaving = Removal.surplus(shard, situation);
+            List<Member> doubled = Removal.surplusAtFirst(shard, situation);
             boolean stays = shard.wanted() || staysFull(shard, situation);
             // A ValkeyNode without a pod gets its pod, and a pod without a ValkeyNode gets that back.
             shard.standing().stream()
                     .filter(member -> (stays || !Removal.isUnknownAndUnneeded(member, situation))
                             && leaving.stream()
                                     .noneMatch(seat -> seat.standing().contains(member)))
-                    .filter(member -> !situation.inputs().disposable(member)
-                            && !Removal.surplusAtFirst(shard, situation).contains(member))
+                    .filter(member -> !situation.inputs().disposable(member) && !doubled.contains(member))
                     .filter(member -> member.vitality() == Member.Vitality.PLANNED || !member.recorded())
                     .forEach(member -> draft.act(NewMembers.create(
                             situation, shard, member.ordinal(), member.record().replaces(), member.name())));

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
@@ -75,6 +76,6 @@ public final class RejoinDelayRule implements Rule.Repair {
     private static boolean hasUsersTimeout(Member member, Situation situation) {
         return member.pod().stream()
                 .flatMap(pod -> situation.usersDirectives(pod).stream())
-                .anyMatch(RejoinDelay.NODE_TIMEOUT::equals);
+                .anyMatch(NodeTimeout.DIRECTIVE::equals);
     }
 }

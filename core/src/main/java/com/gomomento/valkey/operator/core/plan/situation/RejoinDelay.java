@@ -22,8 +22,6 @@ public enum RejoinDelay {
     /** The operator refuses this value in a ValkeyConfig, so whichever operator finds it knows that it must be set back. */
     SHORT("499");
 
-    public static final String NODE_TIMEOUT = NodeTimeout.DIRECTIVE;
-
     private final String millis;
 
     RejoinDelay(String millis) {
@@ -40,7 +38,7 @@ public enum RejoinDelay {
     }
 
     private boolean isIn(Map<String, String> directives) {
-        return millis.equals(directives.get(NODE_TIMEOUT));
+        return millis.equals(directives.get(NodeTimeout.DIRECTIVE));
     }
 
     /** Returns what a move of slots waits for, as a clause. It judges the size of each key by the time-outs of its ends. */
@@ -53,6 +51,6 @@ public enum RejoinDelay {
 
     /** Returns the directives that give a server this delay. */
     public SortedMap<String, String> directives() {
-        return new TreeMap<>(Map.of(NODE_TIMEOUT, millis));
+        return new TreeMap<>(Map.of(NodeTimeout.DIRECTIVE, millis));
     }
 }

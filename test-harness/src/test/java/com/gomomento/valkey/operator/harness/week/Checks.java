@@ -97,6 +97,17 @@ record Checks(Tenant tenant, Application application, SecretScan secrets) {
         return verdict.excused();
     }
 
+    /** The condition BackupFailing says how the last backup has ended. */
+    void reportsBackup(boolean failed) {
+        await("to have BackupFailing only if its last backup has failed", () -> {
+            List<String> conditions = tenant.cluster().view().conditions();
+            return conditions.contains("BackupFailing=True") == failed
+                    ? List.of()
+                    : List.of("STATE: the last backup has " + (failed ? "failed" : "not failed") + ", with "
+                            + conditions);
+        });
+    }
+
     void keepsBackups() {
         List<String> missing = tenant.backups().missing();
         if (!missing.isEmpty()) {

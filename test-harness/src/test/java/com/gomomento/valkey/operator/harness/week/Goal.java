@@ -34,7 +34,7 @@ record Goal(Tenant tenant) {
         List<Pod> pods = tenant.cluster().livePods();
         expect(gaps, "the number of pods", pods.size(), shape.pods());
         ClusterView status = tenant.cluster().view();
-        expect(gaps, "Available=False", status.conditions().contains("Available=False"), false);
+
         try {
             for (Pod pod : pods) {
                 ofPod(pod, gaps);

@@ -154,7 +154,11 @@ final class TenantRun implements AutoCloseable {
         application.burst(DAILY_CHANGES);
         // A fault may make a backup fail. The next one must not.
         if (day.operation().asksForBackup() && !tenant.backups().awaitEnd()) {
+            checks.reportsBackup(true);
             tenant.backups().take(tenant.cluster());
+        }
+        if (day.operation().asksForBackup()) {
+            checks.reportsBackup(false);
         }
         checks.keepsBackups();
         ensureBackup();

@@ -163,10 +163,7 @@ class CommandsIT {
 
     /** What docs/user/LOGGING.md speaks of. */
     private static ValkeyClusterHandle clusterOfTheLogPage(Scenario scenario) {
-        // The namespace of a first try that failed may still be going.
-        var earlier = scenario.bench().client().namespaces().withName("my-app");
-        earlier.delete();
-        Patience.until(FORMED, "my-app of an earlier try to be gone", () -> earlier.get() == null);
+
         scenario.bench()
                 .client()
                 .resource(new NamespaceBuilder()

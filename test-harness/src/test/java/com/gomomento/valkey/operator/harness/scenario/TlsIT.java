@@ -141,8 +141,9 @@ class TlsIT {
                 .isFalse();
         try (RespConnection tester = RespConnection.open(address, byCertificate, LIMIT)) {
             assertThat(tester.call("ACL", "WHOAMI").text()).isEqualTo("tester");
+            // It has to reach the pod before it expires, also on a busy machine.
             scenario.secret(
-                    SECRET, ca.issue(host(scenario), Duration.ofSeconds(12)).data(""));
+                    SECRET, ca.issue(host(scenario), Duration.ofSeconds(60)).data(""));
             assertThat(cluster.awaitMessage("expired at", LIMIT).conditions()).contains("CertificateExpiringSoon=True");
             // The operator has to get in anew, past a certificate that has expired.
             tester.call("CLIENT", "KILL", "USER", "_operator");

@@ -143,6 +143,23 @@ class ResizeTest {
     }
 
     @Test
+    void aFullPrimaryGetsMemoryForAReplicaThatIsInSyncWithAnotherShard() {
+        Scene two = Scene.active(2, 1);
+        SceneNode full = two.node(0, 0);
+        full.maxBytes = primary.maxBytes;
+        full.keepPresentSpec();
+        full.sizing = sized(100);
+        full.usedBytes = 90 * MIB;
+        full.commands = 10_000;
+        two.node(0, 1).follows = Optional.of(two.node(1, 0));
+        assertThat(two.plan().status().message()).contains("has the memory for a full sync");
+
+        Aftermath.settle(two);
+
+        assertThat(two.node(0, 1).follows).contains(full);
+    }
+
+    @Test
     void theMemoryForACopyIsTakenBackAfterIt() {
         newReplica();
         settle();

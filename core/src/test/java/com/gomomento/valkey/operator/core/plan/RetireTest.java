@@ -161,6 +161,14 @@ class RetireTest {
     }
 
     @Test
+    void ofSurplusReplicasOneThatCopiesAnotherShardGoesFirst() {
+        Scene scene = Scene.active(2, 2);
+        scene.replicas = 1;
+        scene.node(0, 1).follows = Optional.of(scene.node(1, 0));
+        assertThat(deleted(scene)).contains(scene.node(0, 1).name).doesNotContain(scene.node(0, 2).name);
+    }
+
+    @Test
     void ofSurplusReplicasThoseWithoutACopyGoBeforeAll() {
         for (int empty : List.of(1, 2)) {
             Scene scene = Scene.active(1, 2);

@@ -260,4 +260,14 @@ class UnusedVolumesTest {
         beyond.forEach(node -> node.answers = true);
         assertThat(Plans.actions(cut.step(), ValkeyAction.Forget.class)).isNotEmpty();
     }
+
+    @Test
+    void aReplicaThatCopiesAnotherShardDoesNotMakeTheSpareVolumeNeedless() {
+        world.change(world.volume(replica), volume -> volume.name = "spare");
+        replica.follows = Optional.of(scene.node(1, 0));
+        assertThat(deletedVolumes(world.step())).isEmpty();
+
+        replica.follows = Optional.of(primary);
+        assertThat(deletedVolumes(world.step())).containsExactly("spare");
+    }
 }

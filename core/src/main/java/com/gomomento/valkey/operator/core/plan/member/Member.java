@@ -297,6 +297,11 @@ public record Member(
                 .isPresent();
     }
 
+    /** True if the member is in sync, and with this primary. Somebody may have made it follow another shard. */
+    public boolean inSyncWith(Member primary) {
+        return inSync() && follows().equals(primary.nodeId());
+    }
+
     /**
      * True if the member answers as a replica and has a whole copy of its shard's data:
      *

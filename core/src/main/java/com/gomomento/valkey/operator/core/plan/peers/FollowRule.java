@@ -95,8 +95,7 @@ public final class FollowRule implements Rule.Repair {
      */
     private static boolean misjudged(Member member, Member lead, Situation situation) {
         return situation.unsettledFor(PATIENCE)
-                && member.inSync()
-                && member.follows().equals(Optional.of(lead.liveId()))
+                && member.inSyncWith(lead)
                 && situation.views().stream()
                         .flatMap(view -> view.beliefs().of(member.liveId()).stream())
                         .anyMatch(line -> !line.handshake() && line.role() == Role.PRIMARY);

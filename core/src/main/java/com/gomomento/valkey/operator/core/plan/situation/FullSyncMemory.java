@@ -168,7 +168,7 @@ public final class FullSyncMemory {
                 && (situation.cluster().moving().contains(source.liveId())
                         || situation.shardOf(source).standing().stream()
                                 .anyMatch(mate -> !mate.is(source)
-                                        && (!mate.inSync() || isBehind(mate, source))
+                                        && (!mate.inSyncWith(source) || isBehind(mate, source))
                                         && !mate.outlivesPod()
                                         && !situation.blocked(mate)));
     }

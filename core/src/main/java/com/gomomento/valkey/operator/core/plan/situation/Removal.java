@@ -45,8 +45,8 @@ public final class Removal {
         for (int i = 0; i < surplus; i++) {
             rest.stream()
                     .filter(seat -> seat.standing().stream().noneMatch(primary.get()::is))
-                    .min(Comparator.comparing(
-                                    (Seat seat) -> seat.standing().stream().anyMatch(Member::inSync))
+                    .min(Comparator.comparing((Seat seat) ->
+                                    seat.standing().stream().anyMatch(member -> member.inSyncWith(primary.get())))
                             .thenComparing(seat -> keeper(seat).inSync())
                             .thenComparing(seat -> situation.inputs().isUpToDate(keeper(seat)))
                             .thenComparing(seat -> !sharesMachine(seat, rest))

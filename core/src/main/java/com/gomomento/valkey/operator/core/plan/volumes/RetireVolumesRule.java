@@ -114,7 +114,9 @@ public final class RetireVolumesRule implements Rule.Repair {
                 && situation.spec().replicasPerShard() > 0
                 && situation.spec().storage().isPresent()
                 && shard.live().stream()
-                        .noneMatch(member -> member.inSync() && member.hasVolume() && !member.awaitsDisk())
+                        .noneMatch(member -> member.inSyncWith(shard.owner().orElseThrow())
+                                && member.hasVolume()
+                                && !member.awaitsDisk())
                 && shard.standing().stream().noneMatch(situation::blocked);
     }
 
@@ -137,7 +139,8 @@ public final class RetireVolumesRule implements Rule.Repair {
                 || (!owner.hasVolume()
                         && (!VolumeNotesRule.hadData(volume)
                                 || situation.spec().storage().isEmpty()
-                                || shard.live().stream().anyMatch(member -> member.inSync() && member.isOnDisk())));
+                                || shard.live().stream()
+                                        .anyMatch(member -> member.inSyncWith(owner) && member.isOnDisk())));
         return onDisk ? Optional.empty() : Optional.of(owner.name() + " has written its append-only file");
     }
 }

@@ -66,7 +66,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     private static boolean needsNoOtherVolume(Member owner, Situation situation) {
         return situation.spec().storage().isEmpty()
                 || situation.shardOf(owner).live().stream()
-                        .anyMatch(member -> (member.is(owner) || member.inSync()) && member.isOnDisk());
+                        .anyMatch(member -> (member.is(owner) || member.inSyncWith(owner)) && member.isOnDisk());
     }
 
     private static boolean isUndisputed(Member owner, Situation situation) {

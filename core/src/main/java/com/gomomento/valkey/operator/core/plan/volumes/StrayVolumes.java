@@ -32,7 +32,7 @@ final class StrayVolumes {
 
     /**
      * True if a primary's volume has slots that nobody serves or copies, while its shard has an owner with other slots. That owner was a
-     * stray and has been promoted, or see {@link PartialFailover}. The shard then needs a second primary, until the slots have moved.
+     * stray and has been promoted, or has come from a {@link PartialFailover}. The shard then needs a second primary, until the slots have moved.
      */
     static boolean isDisplaced(Volume volume, Situation situation) {
         return VolumeNotes.has(volume, VolumeNotes.COMPLETE)

@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * <p>Action: make it follow. If peers don't believe the new roles or owners, raise config epochs.
  *
- * <p>Evidence: the lead says that it serves the shard, or no view gives the shard slots. All views that still get gossip know
+ * <p>Evidence: the lead says that it serves the shard, or the shard has slots in no view and waits for no volume. All views that still get gossip know
  * both nodes. The member has heard from the lead, and with four or more primaries from each. It does not have the last copy of another shard.
  *
  * <p>Guard: the node owns no slot and knows the primary.
@@ -54,7 +54,9 @@ public final class FollowRule implements Rule.Repair {
         for (Shard shard : situation.shards().values()) {
             // A new pod may be the only one to which a misplaced primary can hand the shard back.
             Optional<Member> primary = MisplacedPrimaries.of(shard, situation).or(shard::lead);
-            if (primary.isEmpty() || (shard.owner().isEmpty() && !situation.complete())) {
+            boolean awaitsOwner = shard.owner().isEmpty()
+                    && (!situation.complete() || draft.volumes().recovers(shard.id()));
+            if (primary.isEmpty() || awaitsOwner) {
                 continue;
             }
             Member lead = primary.get();

@@ -102,12 +102,15 @@ record Outage(
 
     private static boolean mayHaveData(Volume volume, Situation situation) {
         boolean heardOf = VolumeNotes.position(volume).isPresent();
-        // The volume of a member that is live, or starts for the first time, is no candidate for a recovery.
-        Volumes volumes = situation.cluster().volumes();
-        boolean ofNewMember = volumes.user(volume)
-                .filter(user -> user.start().isEmpty() && (user.live() || (!heardOf && !user.lost() && !user.silent())))
+        // A live replica's volume is no candidate. Neither is a new volume whose first server is live, or still starts.
+        boolean inUse = situation
+                .cluster()
+                .volumes()
+                .user(volume)
+                .filter(user -> user.follows().isPresent()
+                        || (user.start().isEmpty() && (user.live() || (!heardOf && !user.lost() && !user.silent()))))
                 .isPresent();
-        return (volume.bound() || heardOf) && !volume.terminating() && !ofNewMember;
+        return (volume.bound() || heardOf) && !volume.terminating() && !inUse;
     }
 
     private static boolean hasLiveCopy(Shard shard, List<Volume> volumes, SkippedVolumes skipped, Situation situation) {
@@ -115,6 +118,7 @@ record Outage(
                 .flatMap(volume -> VolumeNotes.position(volume).map(Position::slots).stream())
                 .toList());
         Predicate<Member> counts = member -> !hasOtherSlots(member, noted, situation)
+                && !followsEmptyPrimary(member, situation)
                 && !isBehindAVolume(member, skipped, situation)
                 && !comesTooLate(member, shard, situation);
         return Succession.followers(shard, situation).stream().anyMatch(counts)
@@ -122,23 +126,39 @@ record Outage(
                 || shard.members().stream().anyMatch(member -> mayServeUnseen(member, situation))
                 || shard.live().stream()
                         .anyMatch(member -> ((member.ownsSlots() || member.holdsCopy()) && counts.test(member))
-                                || !member.self().orElseThrow().openSlots().isEmpty()
-                                || (member.start().isPresent() && !isStarting(member, situation)));
+                                || mayHaveKeysWithoutSlots(member, situation));
+    }
+
+    /** True for a primary that takes part in a move, or has joined from a volume. On a replica, neither sign says which data it has now. */
+    private static boolean mayHaveKeysWithoutSlots(Member member, Situation situation) {
+        return member.follows().isEmpty()
+                && (!member.self().orElseThrow().openSlots().isEmpty()
+                        || (member.start().isPresent() && !isStarting(member, situation)));
     }
 
     /** True if a shard's only sign of a live copy is a server that peers reach and the operator does not. That may be a former primary. */
     static boolean restsOnUnseenCopy(Shard shard, Situation situation) {
         return shard.members().stream().anyMatch(member -> mayServeUnseen(member, situation))
-                && shard.live().stream().noneMatch(member -> member.ownsSlots() || member.holdsCopy());
+                && shard.live().stream()
+                        .noneMatch(member ->
+                                member.ownsSlots() || (member.holdsCopy() && !followsEmptyPrimary(member, situation)));
     }
 
-    /** True if peers still reach a member that may have data. Links outlast a deleted pod by seconds, so a pod known to be empty does not count. */
+    /** True if peers still reach a member that may have data. */
     private static boolean mayServeUnseen(Member member, Situation situation) {
-        return situation.missing().reachedByPeers(member) && !(member.lost() && isKnownToBeEmpty(member, situation));
+        return situation.missing().reachedByPeers(member)
+                && !isKnownToBeEmpty(member.nodeId().orElseThrow(), situation);
     }
 
-    private static boolean isKnownToBeEmpty(Member member, Situation situation) {
-        NodeId id = member.nodeId().orElseThrow();
+    /** True if one new pod follows another. It is in sync, and has none of the shard's data. */
+    private static boolean followsEmptyPrimary(Member member, Situation situation) {
+        return !situation.spec().isStandalone()
+                && member.follows()
+                        .filter(id -> isKnownToBeEmpty(id, situation))
+                        .isPresent();
+    }
+
+    private static boolean isKnownToBeEmpty(NodeId id, Situation situation) {
         return !situation.cluster().moving().contains(id)
                 && situation.cluster().answers().stream()
                         .flatMap(answer -> answer.view().of(id).stream())

@@ -109,11 +109,11 @@ final class StrayVolumes {
     /**
      * True if a volume's server ended as a primary without slots, while another primary's volume of its shard has slots that no other
      * shard has got. A stray can end so if the primary that it follows is replaced. Its epoch would make the shard look drained.
+     * The replica of such a primary has its epoch, and no data either.
      */
     private static boolean hasLeftItsSlots(
             CandidateVolume candidate, List<CandidateVolume> mates, Situation situation) {
-        if (!candidate.led()
-                || candidate.nodes().isEmpty()
+        if (candidate.nodes().isEmpty()
                 || !candidate.slots().isEmpty()
                 || !candidate.openSlots().isEmpty()) {
             return false;
@@ -123,6 +123,7 @@ final class StrayVolumes {
                 .toList());
         return mates.stream()
                 .anyMatch(mate -> mate.isOfPrimary()
+                        && (candidate.led() || candidate.epoch() > mate.epoch())
                         && isAbandoned(mate.slots(), situation)
                         && !mate.slots().intersects(elsewhere));
     }

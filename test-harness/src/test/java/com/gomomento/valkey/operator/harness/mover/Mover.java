@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.gomomento.valkey.operator.harness.scenario.Patience;
 import com.gomomento.valkey.operator.harness.valkey.Eventually;
 import com.gomomento.valkey.operator.mover.Main;
 import com.gomomento.valkey.operator.mover.task.Fields;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,9 +156,24 @@ public final class Mover implements AutoCloseable {
         return process.pid();
     }
 
-    /** Sends SIGTERM. */
+    /** Sends SIGTERM, and waits until the mover has noticed it. On a busy machine, it could otherwise finish its task first. */
     public void terminate() {
         process.destroy();
+        Patience.until(LIMIT, "the mover's shutdown hook runs", () -> !process.isAlive() || hasThread("stop"));
+    }
+
+    private boolean hasThread(String name) {
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/task"))) {
+            for (Path thread : threads) {
+                if (Files.readString(thread.resolve("comm")).strip().equals(name)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException | DirectoryIteratorException e) {
+            // A thread or the process has ended just now.
+            return false;
+        }
     }
 
     /** Sends SIGKILL, and waits for the end. */

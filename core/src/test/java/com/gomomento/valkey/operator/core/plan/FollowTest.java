@@ -172,10 +172,7 @@ class FollowTest {
         SceneNode dead = scene.node(1, 0);
         SceneNode former = scene.node(1, 1);
         SceneNode elected = scene.node(1, 2);
-        elected.follows = Optional.empty();
-        elected.slots = dead.slots.first(4);
-        elected.epoch = 21;
-        dead.slots = dead.slots.minus(elected.slots);
+        elected.succeedsInPart(dead);
         dead.vanished();
         scene.node(0, 1).delusions.put(dead.id, Optional.empty());
         scene.node(0, 1).delusions.put(former.id, Optional.of(ChangedBelief.withSlots(former.line(), dead.slots)));

@@ -314,10 +314,7 @@ class OpenSlotsTest {
     void aMoveStaysBetweenItsEndsWhenOneOfTheirShardsGetsASecondPrimary(int shard) {
         SceneNode first = scene.node(shard, 0);
         SceneNode second = scene.node(shard, 1);
-        second.follows = Optional.empty();
-        second.slots = first.slots.first(4);
-        second.epoch = 21;
-        first.slots = first.slots.minus(second.slots);
+        second.succeedsInPart(first);
         open(source, target.id, true);
         open(target, source.id, false);
 

@@ -35,7 +35,7 @@ class PartialFailoverTest {
             world.note(primary, VolumeNotes.Standing.HEIR);
         }
         world.kill(List.of(primary));
-        electWithFourSlots(replica, primary);
+        replica.succeedsInPart(primary);
 
         Plan plan = world.step();
 
@@ -53,7 +53,7 @@ class PartialFailoverTest {
         VolumeScene three = new VolumeScene(3, 2);
         SceneNode dead = three.scene.node(0, 0);
         three.kill(List.of(dead));
-        electWithFourSlots(three.scene.node(0, 1), dead);
+        three.scene.node(0, 1).succeedsInPart(dead);
 
         assertThat(startedVolumes(three.step())).isEmpty();
         assertThat(VolumeNotes.standing(three.volume(dead))).isEqualTo(VolumeNotes.Standing.CURRENT);
@@ -66,7 +66,7 @@ class PartialFailoverTest {
     void onePeerThatHasMissedAMoveDoesNotBringAnOldPrimarysVolumeBack() {
         SceneNode target = scene.node(1, 0);
         world.kill(List.of(primary));
-        electWithFourSlots(replica, primary);
+        replica.succeedsInPart(primary);
         scene.node(2, 1).delusions.put(primary.id, Optional.of(primary.line()));
         scene.node(2, 1).delusions.put(target.id, Optional.of(target.line()));
         target.slots = target.slots.plus(primary.slots);
@@ -84,7 +84,7 @@ class PartialFailoverTest {
         SceneNode earlier = scene.node(1, 0);
         primary.epoch = 9;
         world.kill(List.of(primary));
-        electWithFourSlots(replica, primary);
+        replica.succeedsInPart(primary);
         replica.delusions.put(primary.id, Optional.empty());
         replica.delusions.put(
                 earlier.id, Optional.of(ChangedBelief.withSlots(earlier.line(), earlier.slots.plus(primary.slots))));
@@ -101,7 +101,7 @@ class PartialFailoverTest {
         OpenSlot takenOver = new OpenSlot(6001, false, other.id);
         world.kill(List.of(primary));
         world.read(primary, Reading.State.COMPLETE, new OpenSlot(0, true, other.id), leaving, arriving, takenOver);
-        electWithFourSlots(replica, primary);
+        replica.succeedsInPart(primary);
         Plans.open(replica, takenOver);
 
         assertThat(starts(world.step())).singleElement().satisfies(start -> {
@@ -115,8 +115,8 @@ class PartialFailoverTest {
         VolumeScene three = new VolumeScene(3, 2);
         SceneNode dead = three.scene.node(0, 0);
         three.kill(List.of(dead));
-        electWithFourSlots(three.scene.node(0, 1), dead);
-        electWithFourSlots(three.scene.node(0, 2), dead);
+        three.scene.node(0, 1).succeedsInPart(dead);
+        three.scene.node(0, 2).succeedsInPart(dead);
         three.scene.node(0, 2).epoch++;
 
         assertThat(starts(three.step()).getFirst().position().slots()).isEqualTo(dead.slots);
@@ -126,17 +126,10 @@ class PartialFailoverTest {
     void aSkipOfTheVolumeIsNotedBeforeItsSlotsComeBackEmpty() {
         world.kill(List.of(primary));
         world.away(primary);
-        electWithFourSlots(replica, primary);
+        replica.succeedsInPart(primary);
         world.skip(primary);
 
         assertThat(world.step().status().loss()).isPresent();
         assertThat(VolumeNotes.standing(world.volume(primary))).isEqualTo(VolumeNotes.Standing.SKIPPED);
-    }
-
-    private static void electWithFourSlots(SceneNode elected, SceneNode dead) {
-        elected.follows = Optional.empty();
-        elected.slots = dead.slots.first(4);
-        elected.epoch = 21;
-        dead.slots = dead.slots.minus(elected.slots);
     }
 }

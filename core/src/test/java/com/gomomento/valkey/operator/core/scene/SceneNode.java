@@ -214,6 +214,14 @@ public final class SceneNode {
         return this;
     }
 
+    /** It is elected with only four slots of its primary, which keeps the others. */
+    public void succeedsInPart(SceneNode former) {
+        follows = Optional.empty();
+        slots = former.slots.first(4);
+        epoch = 21;
+        former.slots = former.slots.minus(slots);
+    }
+
     /** Deleted from Kubernetes, by whoever. */
     public SceneNode vanished() {
         podExists = false;

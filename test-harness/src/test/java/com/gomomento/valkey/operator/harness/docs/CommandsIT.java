@@ -163,7 +163,6 @@ class CommandsIT {
 
     /** What docs/user/LOGGING.md speaks of. */
     private static ValkeyClusterHandle clusterOfTheLogPage(Scenario scenario) {
-
         scenario.bench()
                 .client()
                 .resource(new NamespaceBuilder()

@@ -34,7 +34,6 @@ record Goal(Tenant tenant) {
         List<Pod> pods = tenant.cluster().livePods();
         expect(gaps, "the number of pods", pods.size(), shape.pods());
         ClusterView status = tenant.cluster().view();
-
         try {
             for (Pod pod : pods) {
                 ofPod(pod, gaps);

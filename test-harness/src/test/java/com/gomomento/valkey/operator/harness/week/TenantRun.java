@@ -152,12 +152,12 @@ final class TenantRun implements AutoCloseable {
         tenant.endImport();
         tenant.acknowledgeLoss();
         application.burst(DAILY_CHANGES);
-        // A fault may make a backup fail. The next one must not.
-        if (day.operation().asksForBackup() && !tenant.backups().awaitEnd()) {
-            checks.reportsBackup(true);
-            tenant.backups().take(tenant.cluster());
-        }
         if (day.operation().asksForBackup()) {
+            // A fault may make a backup fail. The next one must not.
+            if (!tenant.backups().awaitEnd()) {
+                checks.reportsBackup(true);
+                tenant.backups().take(tenant.cluster());
+            }
             checks.reportsBackup(false);
         }
         checks.keepsBackups();

@@ -4,7 +4,6 @@ import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -97,12 +96,8 @@ public final class BackupSources {
 
     /** Returns the members that are in sync with the shard's primary. */
     public static List<Member> replicas(Shard shard) {
-        Optional<NodeId> primary = shard.owner().map(Member::liveId);
         return shard.live().stream()
-                .filter(member -> member.inSync()
-                        && !member.outlivesPod()
-                        && primary.isPresent()
-                        && member.follows().equals(primary))
+                .filter(member -> shard.owner().filter(member::inSyncWith).isPresent() && !member.outlivesPod())
                 .toList();
     }
 }

@@ -126,14 +126,15 @@ final class StartSlots {
 
     /** Adds what the live members of a shard say: its primaries about themselves, or else its replicas about their primary. */
     private void addRunning(Shard shard, Situation situation) {
-        List<Member> primaries = shard.live().stream()
+        List<Owner> primaries = shard.live().stream()
                 .filter(member -> member.follows().isEmpty())
+                .map(this::running)
                 .toList();
-        List<Member> heirs = shard.owner().isPresent() ? List.of() : Succession.followers(shard, situation);
-        Stream.concat(primaries.stream(), heirs.stream()).forEach(member -> owners.add(running(member)));
-        livePrimaries.put(
-                shard.id(),
-                primaries.stream().filter(Member::ownsSlots).map(this::running).toList());
+        owners.addAll(primaries);
+        livePrimaries.put(shard.id(), primaries);
+        if (shard.owner().isEmpty()) {
+            Succession.followers(shard, situation).forEach(heir -> owners.add(running(heir)));
+        }
         shard.members().stream()
                 .filter(situation.missing()::reachedByPeers)
                 .flatMap(member -> member.nodeId().stream())

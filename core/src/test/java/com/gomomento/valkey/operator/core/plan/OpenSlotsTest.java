@@ -197,6 +197,56 @@ class OpenSlotsTest {
         assertThat(actions(scene.plan(), ValkeyAction.CloseSlots.class)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSilentTargetWithoutSlotsIsReplacedOnlyIfAReplicaHasItsKeys(boolean hasReplica) {
+        open(source, newShard(hasReplica).frozen().id, true);
+        scene.planAndRemember();
+        scene.now = scene.now.plusSeconds(6);
+
+        assertThat(actions(scene.plan(), KubernetesAction.DeletePod.class)).hasSize(hasReplica ? 1 : 0);
+    }
+
+    @Test
+    void slotsStayOpenWhileTheReplicaOfADeadTargetIsSilent() {
+        open(source, target.id, true);
+        target.died("Error", 137, "");
+        scene.node(1, 1).answers = false;
+
+        assertThat(actions(scene.plan(), ValkeyAction.CloseSlots.class)).isEmpty();
+    }
+
+    @Test
+    void anEmptyPodDoesNotGetTheSlotsWhoseKeysASilentReplicaHas() {
+        SceneNode fresh = newShard(true);
+        SceneNode replica = scene.node(3, 1).frozen();
+        open(source, fresh.died("Error", 137, "").id, true);
+        scene.addEmptyShard(3);
+
+        Plan plan = scene.plan();
+
+        assertThat(actions(plan, ValkeyAction.MoveSlots.class)).isEmpty();
+        assertThat(plan.reasons()).anyMatch(reason -> reason.text().contains("until " + replica.name + " answers"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keysThatEndWithATargetWithoutSlotsAreReportedAsLost(boolean hasReplica) {
+        open(source, newShard(hasReplica).died("Error", 137, "").id, true);
+
+        assertThat(scene.plan().status().loss().isEmpty()).isEqualTo(hasReplica);
+    }
+
+    /** Returns the primary of a fourth shard, which has no slots yet. */
+    private SceneNode newShard(boolean hasReplica) {
+        scene.shards = 4;
+        SceneNode fresh = scene.addEmptyShard(3);
+        if (hasReplica) {
+            scene.add(3, 1).joinedUnder(fresh);
+        }
+        return fresh;
+    }
+
     @Test
     void slotsOpenTowardsANodeOfWhichNothingIsLeftAreKept() {
         NodeId unknown = new NodeId("%040x".formatted(77));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slots that can't move stay where they are served, the reason is told, and they move once its cause is gone. */
 @ScenarioTest
@@ -118,16 +121,7 @@ class HeldUpSlotsIT {
                 SCALING, "the first shard's upgrade", () -> !cluster.podNames().contains(replaced));
         cluster.pause(TELLING);
         Pod source = cluster.member(0, true);
-        String slot = "3300";
-        ask(source, "SET", "{b}stayed", "1");
-        assertThat(ask(target, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(source)))
-                .isEqualTo(OK);
-        assertThat(ask(source, "CLUSTER", "SETSLOT", slot, "MIGRATING", id(target)))
-                .isEqualTo(OK);
-        try (RespConnection connection = RespConnection.open(target.getStatus().getPodIP(), TELLING)) {
-            connection.call("ASKING");
-            assertThat(connection.call("SET", "{b}new", "1")).isEqualTo(OK);
-        }
+        openWithAKeyOnEachEnd(source, target);
         cluster.patch(Map.of("paused", false));
         cluster.awaitMessage("a version that can read their keys", TELLING);
 
@@ -138,9 +132,70 @@ class HeldUpSlotsIT {
             writer.assertNothingLost();
         }
         canaries.assertAll();
+        assertKeysOfOpenSlot(cluster, 2);
+    }
+
+    /** A new shard has keys before it owns a slot, so it is not empty. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theFirstTargetOfANewShardHangs(boolean comesBack, Scenario scenario) throws IOException {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 0);
+        Pod source = cluster.member(0, true);
+        Pod target;
+        try (RespConnection lock = RespConnection.open(source.getStatus().getPodIP(), TELLING)) {
+            lock.call("SUBSCRIBE", "_operator:moves-slots");
+            cluster.patch(Map.of("shards", 2));
+            Patience.until(
+                    SCALING,
+                    "the new pod to be Ready",
+                    () -> cluster.livePods().stream()
+                                    .filter(Readiness::isPodReady)
+                                    .count()
+                            == 2);
+            target = cluster.member(1, true);
+            Patience.until(
+                    TELLING,
+                    "both servers to know each other",
+                    () -> ask(source, "CLUSTER", "NODES").toString().contains(id(target))
+                            && ask(target, "CLUSTER", "INFO").toString().contains("cluster_state:ok"));
+            openWithAKeyOnEachEnd(source, target);
+            scenario.faults().freeze(target);
+        }
+        String name = target.getMetadata().getName();
+        if (comesBack) {
+            Patience.until(
+                    TELLING,
+                    "the source to call its target failed",
+                    () -> ask(source, "CLUSTER", "NODES").toString().contains("master,fail "));
+            Patience.pause(Duration.ofSeconds(10));
+            assertThat(cluster.podNames()).contains(name);
+            scenario.faults().thaw(target);
+        } else {
+            scenario.faults().kill(target);
+        }
+
+        scenario.check(cluster).settled(SCALING);
+        assertKeysOfOpenSlot(cluster, comesBack ? 2 : 1);
+        assertThat(cluster.view().conditions().contains("DataLost=True")).isEqualTo(!comesBack);
+    }
+
+    private static void openWithAKeyOnEachEnd(Pod source, Pod target) throws IOException {
+        String slot = "3300";
+        ask(source, "SET", "{b}stayed", "1");
+        assertThat(ask(target, "CLUSTER", "SETSLOT", slot, "IMPORTING", id(source)))
+                .isEqualTo(OK);
+        assertThat(ask(source, "CLUSTER", "SETSLOT", slot, "MIGRATING", id(target)))
+                .isEqualTo(OK);
+        try (RespConnection connection = RespConnection.open(target.getStatus().getPodIP(), TELLING)) {
+            connection.call("ASKING");
+            assertThat(connection.call("SET", "{b}new", "1")).isEqualTo(OK);
+        }
+    }
+
+    private static void assertKeysOfOpenSlot(ValkeyClusterHandle cluster, int keys) throws IOException {
         try (ClusterClient client = cluster.client()) {
-            assertThat(client.callAll(TELLING, new TreeMap<>(Map.of("{b}", List.of("EXISTS", "{b}stayed", "{b}new")))))
-                    .containsValue(new Reply.Amount(2));
+            assertThat(client.call(TELLING, "b", "EXISTS", "{b}stayed", "{b}new"))
+                    .isEqualTo(new Reply.Amount(keys));
         }
     }
 

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.MovedKeys;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -165,13 +166,14 @@ public final class UnreachableMemberRule implements Rule.Repair {
 
     /**
      * True if the cluster loses nothing without this member. No view gives it slots. Its shard has a live owner and no replica
-     * follows this member, or its shard has no slots while others serve them all. What no other node has is never deleted for its
+     * follows this member, or its shard has no slots and needs it for no {@link MovedKeys}. What no other node has is never deleted for its
      * silence.
      */
     private static boolean holdsNothing(NodeId id, Member member, Situation situation) {
         Shard shard = situation.shardOf(member);
-        boolean empty =
-                shard.owner().isEmpty() && situation.cluster().servedSlots().equals(SlotSet.ALL);
+        boolean empty = shard.owner().isEmpty()
+                && situation.cluster().servedSlots().equals(SlotSet.ALL)
+                && shard.members().stream().noneMatch(mate -> MovedKeys.areOutOfReach(mate, situation));
         boolean replaced = shard.owner().filter(Member::serves).isPresent()
                 && !situation.followed().contains(id);
         return (empty || replaced) && situation.believedSlots(id).equals(SlotSet.EMPTY);

@@ -10,9 +10,11 @@ import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.MovedKeys;
 import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -69,6 +71,11 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static void sendOn(Member source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
+        if (member(peer, situation)
+                .filter(named -> awaitsKeys(source, named, slots, situation, draft))
+                .isPresent()) {
+            return;
+        }
         Optional<Member> target = member(peer, situation).flatMap(named -> importer(named, slots, situation));
         if (target.isPresent()) {
             move(source, target.get(), slots, situation, draft);
@@ -78,6 +85,41 @@ public final class OpenSlotsRule implements Rule.Repair {
                     source.name() + " keeps " + slots.size() + " slots whose migration target is dead");
             draft.act(new ValkeyAction.CloseSlots(source.name(), source.liveId(), slots, peer));
         }
+    }
+
+    /** True while a silent member may have the keys that have moved. If none is left that may, their loss is reported. */
+    private static boolean awaitsKeys(Member source, Member target, SlotSet slots, Situation situation, Draft draft) {
+        if (!MovedKeys.areOutOfReach(target, situation)) {
+            return false;
+        }
+        Optional<Member> unheard = situation.shardOf(target).members().stream()
+                .filter(situation.missing()::mayHoldUnseen)
+                .findFirst();
+        unheard.ifPresent(
+                member -> draft.because(
+                        Reason.Kind.PROGRESS,
+                        slots.size() + " open slots wait on " + source.name() + " until " + member.name()
+                                + " answers, which may have some of their keys; deleting that pod gives up those that no volume has"));
+        // LostShardRule reports a target that had slots, and a volume with keys would have started.
+        if (unheard.isEmpty()
+                && target.lost()
+                && !situation.cluster().isBelievedOwner(target)
+                && !hasUsableVolume(target, situation, draft)) {
+            draft.lost("pod " + target.name() + " was lost while " + slots.size() + " slots moved to it from "
+                    + source.name() + ": any keys that had already moved are gone");
+        }
+        return unheard.isPresent();
+    }
+
+    private static boolean hasUsableVolume(Member member, Situation situation, Draft draft) {
+        return situation.cluster().volumes().own().stream()
+                .filter(volume -> volume.shard().equals(member.shard()) && !volume.terminating())
+                .map(volume -> draft.volumes()
+                        .notes(volume)
+                        .getOrDefault(
+                                VolumeNotes.STANDING,
+                                VolumeNotes.standing(volume).name()))
+                .anyMatch(standing -> !standing.equals(VolumeNotes.Standing.SKIPPED.name()));
     }
 
     private static void fetch(

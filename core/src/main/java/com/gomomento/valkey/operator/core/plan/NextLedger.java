@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
 import com.gomomento.valkey.operator.core.plan.backup.UndoBackup;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -117,6 +118,7 @@ final class NextLedger {
                 .with(VolumeHealth.SLOW_FSYNCS, VolumeHealth.slowFsyncs(situation))
                 .with(TimeLeft.RESHARDING, TimeLeft.resharding(situation, draft))
                 .with(UndoBackup.AT_WORK, UndoBackup.atWork(situation))
+                .with(RestoreRequestRule.ADVANCED, RestoreRequestRule.advanced(situation))
                 .with(BrokenSidecars.FAILED_STARTS, BrokenSidecars.failedStarts(situation))
                 .with(BrokenSidecars.EXITS, BrokenSidecars.exits(situation))
                 .with(LongWait.WAITS, LongWait.waits(situation, draft));

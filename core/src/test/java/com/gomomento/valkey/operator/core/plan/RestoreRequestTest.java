@@ -93,8 +93,7 @@ class RestoreRequestTest {
         ask("nightly");
         finishMover();
         world.report(Stage.COMPLETED, "");
-        world.pass(Duration.ofHours(3));
-
+        world.pass(Duration.ofMinutes(30));
         assertFails("which lacks the writes since");
     }
 
@@ -147,6 +146,36 @@ class RestoreRequestTest {
 
         assertThat(status().unfinishedFill()).isEmpty();
         assertThat(request().message()).endsWith("once the cluster is neither paused nor Invalid");
+    }
+
+    @Test
+    void aRequestThatHasWaitedForAWeekReplacesNothing() {
+        world.scene.paused = true;
+        ask("nightly");
+        world.pass(Duration.ofDays(7));
+        world.scene.paused = false;
+        assertFails("no progress for an hour");
+    }
+
+    @Test
+    void aMoverAtWorkKeepsNoRequestOfAPausedClusterAlive() {
+        ask("nightly");
+        world.report(Stage.CHECKING, "");
+        world.scene.paused = true;
+        world.pass(Duration.ofHours(2));
+        world.step();
+        assertThat(request().message()).contains("no progress for an hour");
+    }
+
+    @Test
+    void aCheckMayTakeHours() {
+        ask("nightly");
+        world.report(Stage.CHECKING, "");
+        world.pass(Duration.ofHours(3));
+        world.step();
+        finishMover();
+        finishMover();
+        assertThat(request().state()).isEqualTo(State.RESTORING);
     }
 
     @Test

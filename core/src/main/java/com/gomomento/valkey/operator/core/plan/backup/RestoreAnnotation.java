@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class RestoreAnnotation {
     private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}\\s+(\\S{1,64})\\s+(\\S{1,64})");
-    private static final Duration VALID_FOR = Duration.ofHours(1);
+    static final Duration VALID_FOR = Duration.ofHours(1);
     private static final int SHOWN = 120;
 
     private RestoreAnnotation() {}

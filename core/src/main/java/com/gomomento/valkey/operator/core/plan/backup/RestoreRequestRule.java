@@ -1,18 +1,23 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest.State;
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,6 +33,9 @@ import java.util.Optional;
  * <p>Invariants: S34.
  */
 public final class RestoreRequestRule implements Rule.Repair {
+    /** When a request was accepted or a mover was last seen at work since, by the request's text. */
+    public static final Memory<String, Instant> ADVANCED = Memory.preventingRest("restore-request-advanced");
+
     private static final Duration POLL = Duration.ofSeconds(1);
 
     @Override
@@ -69,6 +77,9 @@ public final class RestoreRequestRule implements Rule.Repair {
         if (!RestoreAnnotation.text(situation).equals(Optional.of(request.text()))) {
             return failed(request, "the annotation " + RestoreRequest.ANNOTATION + " was removed or changed");
         }
+        if (hasExpired(request, situation)) {
+            return failed(request, "the request has made no progress for an hour; ask again");
+        }
         if (situation.spec().paused()
                 || situation.metadata().deleting()
                 || draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT)) {
@@ -82,6 +93,48 @@ public final class RestoreRequestRule implements Rule.Repair {
                                 ? backUp(request, check, situation, draft)
                                 : check.follow(inputs))
                         .orElseGet(() -> waiting(request, BackupWords.served(situation))));
+    }
+
+    /** Nobody expects a restore any more when a pause, an Invalid spec or an outage ends days later. */
+    private static boolean hasExpired(RestoreRequest request, Situation situation) {
+        return lastProgress(request, situation)
+                .filter(at -> isWithinTheHour(at, situation))
+                .isEmpty();
+    }
+
+    /** Returns the next value of {@link #ADVANCED}. */
+    public static Map<String, Instant> advanced(Situation situation) {
+        return Filling.preparing(situation)
+                .flatMap(request -> lastProgress(request, situation).map(at -> Map.of(request.text(), at)))
+                .orElse(Map.of());
+    }
+
+    private static Optional<Instant> lastProgress(RestoreRequest request, Situation situation) {
+        // Scheduled backups go on while a cluster is Invalid.
+        boolean held = situation.spec().paused()
+                || situation
+                        .cluster()
+                        .published()
+                        .filter(status -> status.state() == ClusterState.INVALID)
+                        .isPresent();
+        boolean atWork = situation
+                .cluster()
+                .kubernetes()
+                .backups()
+                .mover(MoverUser.BACKUP)
+                .filter(Mover::isAtWork)
+                .isPresent();
+        return atWork && !held
+                ? Optional.of(situation.now())
+                : situation
+                        .recall(ADVANCED, request.text())
+                        .or(() -> request.latest()
+                                .filter(at -> isWithinTheHour(at, situation))
+                                .map(_ -> situation.now()));
+    }
+
+    private static boolean isWithinTheHour(Instant time, Situation situation) {
+        return !time.plus(RestoreAnnotation.VALID_FOR).isBefore(situation.now());
     }
 
     private static RestoreRequest backUp(RestoreRequest request, RestoreCheck check, Situation situation, Draft draft) {

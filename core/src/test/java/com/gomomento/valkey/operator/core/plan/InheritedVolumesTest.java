@@ -8,6 +8,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.backup.Ancestry;
+import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Backups;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -154,6 +155,17 @@ class InheritedVolumesTest {
 
         assertThat(world.step().status().loss().orElseThrow())
                 .contains("deleted during a restore", "ValkeyBackup before");
+    }
+
+    @Test
+    void volumesThatWereLeftBeforeTheEndOfARefillAreReported() {
+        world.onShardLoss(BackupSpec.OnShardLoss.WAIT);
+        world.refill(primary);
+        world.step();
+        world.scene.told = Optional.empty();
+        createAgain("uid-2");
+
+        assertThat(world.step().status().loss().orElseThrow()).contains("before it had refilled shard 0");
     }
 
     @Test

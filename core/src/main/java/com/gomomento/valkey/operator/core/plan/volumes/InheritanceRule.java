@@ -44,7 +44,10 @@ public final class InheritanceRule implements Rule.Repair {
     /** On a volume during a restore into the running cluster: the ValkeyBackup with the data from before. */
     private static final String HALF_RESTORED = Markers.PREFIX + "half-restored";
 
-    /** On a volume after such a restore: the fingerprint of {@code spec.bootstrap}, which the ancestry no longer names. */
+    /** On a volume: has any value while its shard waits for a refill, or gets one. */
+    private static final String HALF_REFILLED = Markers.PREFIX + "half-refilled";
+
+    /** On a volume after a restore into the running cluster: the fingerprint of {@code spec.bootstrap}, which the ancestry no longer names. */
     private static final String OLD_BOOTSTRAP = Markers.PREFIX + "old-bootstrap";
 
     @Override
@@ -116,6 +119,10 @@ public final class InheritanceRule implements Rule.Repair {
             for (Volume volume : own) {
                 draft.volumes().note(volume, VolumeNotes.ANCESTRY, ancestry);
                 draft.volumes().note(volume, HALF_RESTORED, restoring);
+                boolean refilling = Filling.of(situation)
+                        .filter(fill -> fill.lost().isPresent() && fill.closes(volume.shard()))
+                        .isPresent();
+                draft.volumes().note(volume, HALF_REFILLED, refilling ? "true" : "");
                 if (!restoring.isEmpty()
                         || (data.replacedAt().isPresent() && !VolumeNotes.has(volume, OLD_BOOTSTRAP))) {
                     draft.volumes().note(volume, OLD_BOOTSTRAP, bootstrap(situation));
@@ -136,6 +143,14 @@ public final class InheritanceRule implements Rule.Repair {
                         "the earlier cluster was deleted during a restore, so its volumes may have only a part of the keys"
                                 + "; repeat that restore, or restore ValkeyBackup " + backup
                                 + ", which has the data from before"));
+        left.stream()
+                .filter(volume -> VolumeNotes.has(volume, HALF_REFILLED))
+                .map(Volume::shard)
+                .distinct()
+                .forEach(
+                        shard -> draft.lost(
+                                "the earlier cluster was deleted before it had refilled shard " + shard.index()
+                                        + ", so that shard lacks keys; kubectl valkey restore puts a backup in place of the data of all shards"));
         for (Volume volume : left) {
             SortedMap<String, String> notes = new TreeMap<>(Map.of(
                     VolumeNotes.CLUSTER, situation.metadata().uid(), VolumeNotes.LEFT_BY, formerCluster(volume)));

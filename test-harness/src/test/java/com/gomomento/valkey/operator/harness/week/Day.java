@@ -53,6 +53,15 @@ record Day(Shape before, Operation operation, Optional<Fault> fault, int afterPo
                 && (operation.movesData() || choose("early", List.of(true, true, false)));
     }
 
+    /** True if all users are removed first, so that the operation gives an open cluster its first ones. */
+    boolean beginsWithoutUsers() {
+        // Outside access needs users. A full disk shows only while the application can log in and write.
+        return operation == Operation.CHANGE_USERS
+                && !before.has(Feature.OUTSIDE)
+                && !beginsWithFullDisk()
+                && choose("open", List.of(true, false));
+    }
+
     /** Returns the pods that the day needs room for: one more than its cluster has, and as many for the target of an import. */
     int mostPods() {
         return (operation == Operation.IMPORT ? 2 : 1) * (Math.max(before().pods(), after().pods()) + 1);

@@ -105,6 +105,9 @@ record Goal(Tenant tenant) {
                         server.call("CONFIG", "GET", directive.getKey()).words(),
                         List.of(directive.getKey(), directive.getValue()).toString());
             }
+            if (shape.has(Feature.VOLUMES)) {
+                ofDisk(name, server.call("INFO", "persistence").words(), gaps);
+            }
             String version = "valkey_version:" + tenant.specs().version();
             expect(
                     gaps,
@@ -156,6 +159,17 @@ record Goal(Tenant tenant) {
                     .ifPresent(app -> expect(gaps, "the guide's login on " + name, app.opens(address), true));
             expect(gaps, "no login on " + name, new Door(Optional.empty(), door.tls()).opens(address), false);
         }
+    }
+
+    /** The condition VolumeAtRisk must end with the errors of a full disk. */
+    private void ofDisk(String pod, String persistence, List<String> gaps) {
+        String risk = claims().condition("VolumeAtRisk");
+        expect(
+                gaps,
+                "a full disk of " + pod + " in VolumeAtRisk",
+                risk.contains(pod + " refuses writes") || risk.contains(pod + " has failed"),
+                persistence.contains("aof_last_write_status:err")
+                        || persistence.contains("aof_last_bgrewrite_status:err"));
     }
 
     private void ofServices(List<Pod> pods, List<String> gaps) throws IOException {

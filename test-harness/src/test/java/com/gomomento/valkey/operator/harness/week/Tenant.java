@@ -128,6 +128,20 @@ final class Tenant implements AutoCloseable {
         }
     }
 
+    /** Removes all users, and waits until each server lets anybody in. The manifests of the guides keep theirs. */
+    void removeUsers() {
+        if (specs.guide().isPresent()) {
+            return;
+        }
+        scenario.history().note("remove all users");
+        applyCluster(spec -> spec.remove("acl"));
+        Door open = new Door(Optional.empty(), door.tls());
+        Patience.until(
+                Checks.LIMIT,
+                "all servers to be open",
+                () -> cluster.addresses().stream().allMatch(open::opens));
+    }
+
     /** Begins the operation, and does not wait for it. */
     void begin(Day day) {
         Specs before = specs;

@@ -83,6 +83,9 @@ final class TenantRun implements AutoCloseable {
         noteShards();
         checks.noteSecrets();
         passwordBefore = tenant.cluster().operatorLogin().password();
+        if (day.beginsWithoutUsers()) {
+            tenant.removeUsers();
+        }
         application.start();
         // Otherwise the edit's retention would have nothing to delete. No backup would end once the disk is full.
         while (day.operation() == Operation.WRONG_EDIT

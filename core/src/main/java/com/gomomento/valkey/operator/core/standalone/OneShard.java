@@ -25,6 +25,7 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>The primary owns all slots, and its config epoch is its term. It keeps them while it may run or a replica follows it.
+ *   <li>While the primary does not answer, the config epoch of a replica is the term that its data is from.
  *   <li>A server that follows nobody is a primary without slots.
  *   <li>A primary whose term is over counts as a server that does not answer.
  * </ul>
@@ -80,7 +81,8 @@ public final class OneShard {
                 String ip = pod.ip().orElse("");
                 boolean alive = pod.ip().filter(inTouch::contains).isPresent();
                 lineage.recordedId(pod.name())
-                        .ifPresent(id -> lines.put(id, member(id, ip, Optional.of(term.primary()), alive)));
+                        .ifPresent(id ->
+                                lines.put(id, belief(id, ip, Optional.of(term.primary()), alive, 0, SlotSet.EMPTY)));
             }
         }
     }
@@ -88,7 +90,13 @@ public final class OneShard {
     private MemberBelief line(StandaloneServer server) {
         return lineage.termLedBy(server)
                 .map(term -> owner(term, server.ip(), true))
-                .orElseGet(() -> member(server.id(), server.ip(), followed(server), true));
+                .orElseGet(() -> belief(
+                        server.id(),
+                        server.ip(),
+                        followed(server),
+                        true,
+                        absent.isPresent() ? lineage.termOfData(server) : 0,
+                        SlotSet.EMPTY));
     }
 
     /** While the primary is absent, every replica counts as a candidate to replace it, also a replica that follows an earlier primary. */
@@ -130,10 +138,6 @@ public final class OneShard {
 
     private static MemberBelief owner(Term term, String ip, boolean alive) {
         return belief(term.primary(), ip, Optional.empty(), alive, term.number(), SlotSet.ALL);
-    }
-
-    private static MemberBelief member(NodeId id, String ip, Optional<NodeId> primary, boolean alive) {
-        return belief(id, ip, primary, alive, 0, SlotSet.EMPTY);
     }
 
     private static MemberBelief belief(

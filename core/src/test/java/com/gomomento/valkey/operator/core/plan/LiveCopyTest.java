@@ -8,9 +8,16 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.startedVolumes
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.Reach;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.model.Term;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -99,6 +106,72 @@ class LiveCopyTest {
         assertThat(only(ValkeyAction.ClaimSlots.class, plan)).isEmpty();
         assertThat(plan.status().loss()).isEmpty();
         assertThat(said(plan)).contains("waiting to hear from " + first.name);
+    }
+
+    @Test
+    void aFormerPrimaryWithoutAFileMakesNoRoomUntilTheNewerVolumeWasRead() {
+        first.copied = false;
+        first.linkUp = false;
+        first.appendOnlyFile = Optional.empty();
+        world.kill(List.of(primary, second));
+        world.report(primary, Optional.of("1 Insufficient memory"), Optional.empty());
+
+        assertThat(deletedPods(world.stepAfter(60))).doesNotContain(first.name);
+    }
+
+    @Test
+    void aReplicaThatHasMissedAFailoverDoesNotOutrankTheVolumeOfItsPrimary() {
+        world.note(primary, VolumeNotes.Standing.SUPERSEDED);
+        world.kill(List.of(primary, first, second));
+        world.reread(first, files -> files.writtenAt = Scene.NOW.minusSeconds(60));
+        world.read(second.succeeds(primary, 21), Reading.State.BLANK);
+        world.change(second, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
+
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+    }
+
+    @Test
+    void aTakeoverByAFormerPrimaryIsALossIfTheNewerVolumeWasWiped() {
+        first.copied = false;
+        first.linkUp = false;
+        scene.nodes.remove(second);
+        world.volumes.remove(volumeOf(second));
+        world.kill(List.of(primary));
+        world.read(primary, Reading.State.BLANK);
+        world.reread(primary, files -> files.writtenAt = Instant.EPOCH);
+
+        assertThat(world.stepAfter(16).status().loss().orElseThrow()).contains("older data of pod " + first.name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aStandaloneReplicaTakesOverOnlyWithDataOfTheLastTerm(long termOfData) {
+        VolumeScene pair = new VolumeScene(1, 1, Reach.STANDALONE);
+        SceneNode dead = pair.scene.node(0, 0);
+        SceneNode replica = pair.scene.node(0, 1);
+        dead.epoch = 2;
+        pair.step();
+        pair.kill(List.of(dead));
+        replica.epoch = termOfData;
+        replica.linkUp = false;
+
+        Plan plan = pair.stepAfter(16);
+
+        assertThat(only(ValkeyAction.Failover.class, plan).isEmpty()).isEqualTo(termOfData == 1);
+        assertThat(deletedPods(plan).contains(replica.name)).isEqualTo(termOfData == 1);
+    }
+
+    @Test
+    void aStandalonePrimaryThatOutlivesItsSuccessorDoesNotHideTheLossByItsNewTerm() {
+        VolumeScene pair = new VolumeScene(1, 1, Reach.STANDALONE);
+        SceneNode successor = pair.scene.node(0, 1);
+        pair.note(successor, Role.PRIMARY, 2, SlotSet.ALL);
+        pair.routed = Optional.of(new Term(2, successor.id));
+        pair.scene.nodes.remove(successor);
+        pair.scene.node(0, 0).clusterOk = false;
+
+        assertThat(pair.step().status().loss().orElseThrow()).contains(volumeOf(successor));
+        assertThat(VolumeNotes.standing(pair.volume(successor))).isEqualTo(VolumeNotes.Standing.SKIPPED);
     }
 
     /** Returns the new primary of shard 0. Its only replica has started from a volume, and has led before it. */

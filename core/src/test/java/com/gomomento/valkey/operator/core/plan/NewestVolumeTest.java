@@ -308,7 +308,6 @@ class NewestVolumeTest {
     void aShardToWhichNobodyHasWrittenStartsFromItsBlankVolumeWithoutALoss() {
         world.kill(List.of(primary, replica));
         world.read(primary, Reading.State.BLANK);
-        world.reread(primary, files -> files.writtenAt = Instant.EPOCH);
 
         Plan plan = world.step();
 
@@ -317,14 +316,16 @@ class NewestVolumeTest {
     }
 
     @Test
-    void anInheritedClaimThatWasRestoredWithoutItsFilesDoesNotCountAsACopy() {
+    void aVolumeThatHasLostItsFilesDoesNotCountAsACopy() {
         world.kill(List.of(primary, replica));
-        world.change(primary, volume -> volume.notes.put(VolumeNotes.LEFT_BY, "uid-0"));
         world.read(primary, Reading.State.BLANK);
-        assertThat(startedVolumes(world.step())).as("with an empty file").containsExactly(volumeOf(primary));
-
+        world.readWithoutNodes(primary);
         world.reread(primary, files -> files.writtenAt = Instant.EPOCH);
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(replica));
+        assertThat(plan.status().loss()).isPresent();
     }
 
     @ParameterizedTest

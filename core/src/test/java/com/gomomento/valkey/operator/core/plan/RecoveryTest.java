@@ -142,16 +142,6 @@ class RecoveryTest {
     }
 
     @Test
-    void anEmptyNodesFileOutranksThePrimarysOnlyAfterASignOfAnElection() {
-        world.kill(scene.nodes);
-        world.readWithoutNodes(replica);
-        assertThat(starts(world.step()).getFirst().volume()).isEqualTo(volumeOf(primary));
-
-        world.read(scene.node(1, 0), Reading.State.COMPLETE, scene.nextEpoch());
-        assertThat(starts(world.step()).getFirst().volume()).isEqualTo(volumeOf(replica));
-    }
-
-    @Test
     void aShardWaitsForItsPrimarysVolumeUntilTheUserSkipsIt() {
         world.kill(scene.nodes);
         world.away(primary);

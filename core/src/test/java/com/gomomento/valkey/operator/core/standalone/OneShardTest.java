@@ -194,6 +194,8 @@ class OneShardTest extends StandaloneFixture {
 
         assertThat(report(second).offset().bytes()).isZero();
         assertThat(report(third).offset().bytes()).isEqualTo(100);
+        assertThat(report(second).self().epoch()).isEqualTo(new ConfigEpoch(1));
+        assertThat(report(third).self().epoch()).isEqualTo(new ConfigEpoch(2));
     }
 
     @Test

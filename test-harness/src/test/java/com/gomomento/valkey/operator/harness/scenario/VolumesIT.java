@@ -58,6 +58,35 @@ class VolumesIT {
         scenario.check(shop).calmWithin(LIMIT, Duration.ofSeconds(3));
     }
 
+    /** A local SSD is empty after its machine was stopped. */
+    @Test
+    void aShardWhosePrimarysDiskWasWipedStartsFromItsReplicasVolume(Scenario scenario) throws IOException {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 1, 1, Map.of());
+        ValkeyClusterHandle shop = claims.cluster();
+        claims.settled();
+        Canaries canaries = shop.writeCanaries();
+        Pod primary = shop.member(0, true);
+        Pod replica = shop.member(0, false);
+        try (RespConnection connection = RespConnection.open(primary.getStatus().getPodIP(), LIMIT)) {
+            connection.call("SET", "last", "1");
+            assertThat(connection.call("WAITAOF", "1", "1", "60000").items()).containsOnly(new Reply.Amount(1));
+        }
+
+        scenario.faults().freeze(replica);
+        scenario.faults().freeze(primary);
+        try (Stream<Path> files = Files.walk(claims.folder(primary))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.delete(file);
+            }
+        }
+        claims.killAll();
+        claims.settled();
+
+        canaries.assertAll();
+        assertThat(claims.condition("DataLost"))
+                .contains("older volume " + Claims.of(replica).orElseThrow());
+    }
+
     @Test
     void aShardWithoutReplicasComesBackFromItsVolumeAndOnlyWithoutOneFromTheBackup(Scenario scenario)
             throws IOException {

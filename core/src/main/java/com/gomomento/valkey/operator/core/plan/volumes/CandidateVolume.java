@@ -47,16 +47,14 @@ record CandidateVolume(Volume volume, Optional<Reading> reading, Optional<Positi
         return reading.map(Reading::state)
                 .map(state -> state == Reading.State.BLANK
                                 && VolumeNotes.has(volume, VolumeNotes.COMPLETE)
-                                && !isRestoredEmpty()
+                                && !hasLostItsFiles()
                         ? Reading.State.COMPLETE
                         : state);
     }
 
-    /** True if it has no append-only file at all. A backup tool has then restored the claim without its data. */
-    private boolean isRestoredEmpty() {
-        return VolumeNotes.has(volume, VolumeNotes.LEFT_BY)
-                && reading.filter(files -> files.writtenAt().equals(Instant.EPOCH))
-                        .isPresent();
+    /** True if it has no append-only file at all. A local disk was wiped, or a backup tool has restored the claim without its data. */
+    private boolean hasLostItsFiles() {
+        return reading.filter(files -> files.writtenAt().equals(Instant.EPOCH)).isPresent();
     }
 
     /** True if it was read, and never had data. */

@@ -87,7 +87,7 @@ record Outage(
         List<CandidateVolume> candidates = volumes.stream()
                 .map(volume -> CandidateVolume.of(volume, situation))
                 .toList();
-        List<CandidateVolume> own = StrayVolumes.without(candidates, situation);
+        List<CandidateVolume> own = StrayVolumes.without(candidates, skipped, situation);
         return new Outage(
                 volumes.getFirst().shard(),
                 members,
@@ -209,11 +209,19 @@ record Outage(
             return Stream.empty();
         }
         Predicate<Position> ahead = position -> position.id().equals(dead.get())
-                ? !replica.wasInSync()
+                ? !replica.wasInSync() || hasDataOfEarlierTerm(replica, situation)
                 : situation.lost(dead.get()).isEmpty() && hasSucceeded(position, dead.get(), replica);
         return situation.cluster().volumes().own().stream()
                 .filter(volume -> VolumeNotes.position(volume).filter(ahead).isPresent())
                 .filter(volume -> VolumeNotes.has(volume, VolumeNotes.COMPLETE));
+    }
+
+    /** A standalone server says that it has been in sync even if that was with an earlier primary. */
+    private static boolean hasDataOfEarlierTerm(Member replica, Situation situation) {
+        long term = replica.self().orElseThrow().epoch().value();
+        return situation.spec().isStandalone()
+                && term > 0
+                && term < VolumeNotesRule.position(replica, false).epoch();
     }
 
     /** True if a position is that of a later primary than the one that a replica still believes in. */

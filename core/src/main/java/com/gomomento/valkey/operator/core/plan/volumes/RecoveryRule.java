@@ -84,6 +84,8 @@ public final class RecoveryRule implements Rule.Repair {
             decided.forEach(outage -> draft.volumes().recover(outage.shard()));
             draft.because(Reason.Kind.UNSERVED, RecoveryWaits.READING);
         } else if (!decided.isEmpty()) {
+            UnseenPromotions.noteHeirs(
+                    outages.stream().flatMap(outage -> promotions.awaited(outage, skipped).stream()), situation, draft);
             start(decided, new StartSlots(situation, outages), promotions, skipped, situation, draft);
         }
         if (draft.volumes().recovers()) {

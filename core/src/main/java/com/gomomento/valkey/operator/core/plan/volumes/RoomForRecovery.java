@@ -113,7 +113,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
                 // Once the primary's pod exists, an earlier pod without data goes even if no room is lacking, because a
                 // new replica has to be spread over the zones relative to that primary.
                 .filter(outage -> !lacks.isEmpty() || outage.starting().isPresent())
-                .flatMap(outage -> outage.members().stream())
+                .flatMap(outage -> outage.members().stream().filter(member -> !isFallback(member, outage)))
                 .filter(member -> hasPod(member) && member.start().isEmpty() && (member.live() || member.blocked()))
                 .toList();
         empty.forEach(member -> remove(member, "it has no data, and its shard starts from a volume"));
@@ -131,6 +131,14 @@ record RoomForRecovery(Situation situation, Draft draft) {
                 return;
             }
         }
+    }
+
+    /** True if a replica's older data is only in its memory. It is all that is left if the newer volume turns out to be damaged. */
+    private boolean isFallback(Member member, Outage outage) {
+        return outage.starting().isEmpty()
+                && member.holdsCopy()
+                && !member.isOnDisk()
+                && Outage.deadPrimaryOf(member, situation).isPresent();
     }
 
     /** The pod is noted on the volume before it is deleted, so that all operators together remove one pod at a time. */

@@ -42,7 +42,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         for (Volume volume : situation.cluster().volumes().own()) {
             VolumeNotesRule.owner(volume, situation)
                     .filter(owner -> isOfForgottenSuccessor(volume, owner, situation)
-                            && isUndisputed(owner, situation)
+                            && (getsNewTerm(owner, situation) || isUndisputed(owner, situation))
                             && needsNoOtherVolume(owner, situation))
                     .ifPresent(owner -> {
                         SkippedVolumes.note(volume, draft);
@@ -54,7 +54,12 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     }
 
     private static boolean isOfForgottenSuccessor(Volume volume, Member owner, Situation situation) {
-        return situation.cluster().volumes().user(volume).isEmpty()
+        return situation
+                        .cluster()
+                        .volumes()
+                        .user(volume)
+                        .filter(user -> !(getsNewTerm(owner, situation) && Outage.isStarting(user, situation)))
+                        .isEmpty()
                 && !SkippedVolumes.isNoted(volume)
                 && VolumeNotesRule.hasHigherEpoch(volume, owner)
                 && VolumeNotes.position(volume).orElseThrow().slots().intersects(owner.slots())
@@ -67,6 +72,13 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         return situation.spec().storage().isEmpty()
                 || situation.shardOf(owner).live().stream()
                         .anyMatch(member -> (member.is(owner) || member.inSyncWith(owner)) && member.isOnDisk());
+    }
+
+    /** True if PrimaryRouteRule gives a standalone primary a new term in this plan. Afterwards, no volume looks newer than it. */
+    private static boolean getsNewTerm(Member owner, Situation situation) {
+        return situation.spec().isStandalone()
+                && !owner.serves()
+                && situation.members().values().stream().noneMatch(situation.missing()::mayHoldUnseen);
     }
 
     private static boolean isUndisputed(Member owner, Situation situation) {
@@ -82,7 +94,9 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         if (skipped) {
             SkippedVolumes.note(volume, draft);
         }
-        if (skipped || volume.terminating()) {
+        if (skipped
+                || volume.terminating()
+                || CandidateVolume.of(volume, situation).isBlank()) {
             tellLoss(volume, replica, draft);
         }
     }

@@ -22,10 +22,11 @@ final class StrayVolumes {
     private StrayVolumes() {}
 
     /** Returns a shard's candidates without the strays; all of them if no other can be started. */
-    static List<CandidateVolume> without(List<CandidateVolume> candidates, Situation situation) {
+    static List<CandidateVolume> without(
+            List<CandidateVolume> candidates, SkippedVolumes skipped, Situation situation) {
         List<CandidateVolume> own = candidates.stream()
                 .filter(candidate -> !(differs(candidate, candidates) && belongsToOthers(candidate, situation)))
-                .filter(candidate -> !hasLeftItsSlots(candidate, candidates, situation))
+                .filter(candidate -> !hasLeftItsSlots(candidate, candidates, skipped, situation))
                 .toList();
         return own.stream().allMatch(other -> other.reading().isPresent() && !other.isUsable()) ? candidates : own;
     }
@@ -112,7 +113,7 @@ final class StrayVolumes {
      * The replica of such a primary has its epoch, and no data either.
      */
     private static boolean hasLeftItsSlots(
-            CandidateVolume candidate, List<CandidateVolume> mates, Situation situation) {
+            CandidateVolume candidate, List<CandidateVolume> mates, SkippedVolumes skipped, Situation situation) {
         if (candidate.nodes().isEmpty()
                 || !candidate.slots().isEmpty()
                 || !candidate.openSlots().isEmpty()) {
@@ -123,7 +124,7 @@ final class StrayVolumes {
                 .toList());
         return mates.stream()
                 .anyMatch(mate -> mate.isOfPrimary()
-                        && (candidate.led() || candidate.epoch() > mate.epoch())
+                        && (candidate.led() || (candidate.epoch() > mate.epoch() && !skipped.has(mate.volume())))
                         && isAbandoned(mate.slots(), situation)
                         && !mate.slots().intersects(elsewhere));
     }

@@ -2,15 +2,18 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the volume of a replica that was promoted unseen. By its notes it would rank below the old primary's volume. There are two cases:
@@ -35,7 +38,8 @@ final class UnseenPromotions {
         }
         return candidates.stream()
                 .filter(other -> other.isComplete() && !skipped.has(other.volume()))
-                .filter(other -> hasOutvoted(other, best) || seemsPromoted(other, best, situation))
+                .filter(other ->
+                        hasOutvoted(other, best) || hasLed(other, best) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);
     }
@@ -68,6 +72,17 @@ final class UnseenPromotions {
                 : wasPromotedUnseen(other) && writtenAt(other).isAfter(writtenAt(best));
     }
 
+    /** True if {@code other} is superseded, and was the primary of {@code best}. That replica was silent during the failover, and so got no note. */
+    private static boolean hasLed(CandidateVolume other, CandidateVolume best) {
+        return other.isSuperseded()
+                && other.led()
+                && !best.led()
+                && best.nodes().isPresent()
+                && other.slots().equals(best.slots())
+                && other.epoch() >= best.epoch()
+                && writtenAt(other).isAfter(writtenAt(best));
+    }
+
     /** True if the operator has known a primary's volume only as that of a replica. */
     static boolean wasPromotedUnseen(CandidateVolume candidate) {
         return candidate.isOfPrimary()
@@ -83,6 +98,17 @@ final class UnseenPromotions {
         return candidate.reading().orElseThrow().writtenAt();
     }
 
+    /** Marks the replicas that may have won an election. Shards start with higher epochs, which would hide that its winner is unknown. */
+    static void noteHeirs(Stream<CandidateVolume> unread, Situation situation, Draft draft) {
+        if (electionHasNoKnownWinner(situation)) {
+            unread.filter(candidate -> !candidate.led()
+                            && !candidate.isSuperseded()
+                            && candidate.nodes().isEmpty())
+                    .forEach(candidate -> draft.volumes()
+                            .note(candidate.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name()));
+        }
+    }
+
     private static boolean electionHasNoKnownWinner(Situation situation) {
         long heardOf = 0;
         long won = 0;
@@ -94,6 +120,8 @@ final class UnseenPromotions {
         }
         for (Member member : situation.live()) {
             heardOf = Math.max(heardOf, member.answer().orElseThrow().currentEpoch());
+            // The operator has chosen that epoch for a shard that may not have started yet.
+            won = Math.max(won, member.start().map(Start::currentEpoch).orElse(0L));
             won = Math.max(won, member.self().orElseThrow().epoch().value());
         }
         return heardOf > won;

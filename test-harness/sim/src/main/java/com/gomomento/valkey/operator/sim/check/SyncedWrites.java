@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import com.gomomento.valkey.operator.sim.valkey.Standalone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class SyncedWrites {
                 .self()
                 .primary()
                 .filter(primary -> !server.hasCopy()
+                        || hasDataOfEarlierTerm(replica)
                         || truth.roster()
                                 .find(primary)
                                 .filter(lead -> wasReplaced(lead) || !lead.sharesShardWith(replica))
@@ -101,6 +103,17 @@ public final class SyncedWrites {
                 .flatMap(claim -> disk(claim).stream())
                 .filter(disk -> !disk.isMounted() && disk.isUpToDate())
                 .anyMatch(disk -> outdated || (server.successions() > 0 && hasAllOf(server, disk)));
+    }
+
+    /** True if a standalone replica has never been in sync with a later primary that has ended. */
+    private boolean hasDataOfEarlierTerm(Roster.Instance replica) {
+        return truth.roster().all().stream()
+                .filter(other -> other.sharesShardWith(replica) && !other.exists())
+                .anyMatch(other -> termOfData(other) > termOfData(replica));
+    }
+
+    private static long termOfData(Roster.Instance process) {
+        return process.server().standalone().map(Standalone::termOfData).orElse(0L);
     }
 
     private boolean wasReplaced(Roster.Instance primary) {

@@ -107,6 +107,19 @@ public final class Disk {
         }
     }
 
+    /** Loses all files, as a local SSD does when its machine is stopped. Call it after the server has ended. */
+    public void wipe() {
+        unsynced.clear();
+        synced.clear();
+        written = false;
+        behind = false;
+        nodes = Optional.empty();
+        writer = Optional.empty();
+        // Without a file, a reading has the time 1970.
+        syncedAtMillis = -Timeline.BEGINNING.toEpochMilli();
+        changes++;
+    }
+
     /** Forces all that was written to the disk. */
     public void sync() {
         for (Entry entry : unsynced) {

@@ -7,17 +7,21 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Histories with volumes that random worlds have found once. Each must end with a cluster that matches its spec and has no other claim. */
 class VolumesTest {
@@ -52,6 +56,35 @@ class VolumesTest {
 
         assertThat(Course.run(world).violation()).isEmpty();
         assertThat(deleted).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShardKeepsItsKeysThoughItsPrimarysDiskIsWiped(boolean standalone) {
+        Scenario.ClusterPlan pair = new Scenario.ClusterPlan(
+                PLAN.key(), PLAN.version(), 1, 1, standalone ? Reach.STANDALONE : Reach.DEFAULT, PLAN.data());
+        World world = new World(new Scenario(1, 1, 2, List.of(pair), List.of(), 30_000), false);
+        world.timeline().after(20_000, () -> {
+            Server primary = world.roster().all().stream()
+                    .map(Roster.Instance::server)
+                    .filter(server -> !server.serves().isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(primary.keys()).isNotEmpty();
+            world.machines().containers().forEach(container -> world.machines().killContainer(container, "Error", 137));
+            primary.persistence().orElseThrow().disk().wipe();
+        });
+
+        assertThat(Course.run(world).violation()).isEmpty();
+        assertThat(world.truth()
+                        .clusters()
+                        .getFirst()
+                        .cluster()
+                        .status()
+                        .orElseThrow()
+                        .loss()
+                        .orElseThrow())
+                .contains("starts from the older volume");
     }
 
     @Test

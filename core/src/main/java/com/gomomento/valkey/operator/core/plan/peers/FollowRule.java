@@ -27,8 +27,9 @@ import java.util.Optional;
  *
  * <p>Action: make it follow. If peers don't believe the new roles or owners, raise config epochs.
  *
- * <p>Evidence: the lead says that it serves the shard, or the shard has slots in no view and waits for no volume. All views that still get gossip know
- * both nodes. The member has heard from the lead, and with four or more primaries from each. It does not have the last copy of another shard.
+ * <p>Evidence: the lead says that it serves the shard, or the shard has slots in no view and waits for no volume. All views that still get
+ * gossip know both nodes. The member has heard from the lead, and with four or more primaries from each.
+ * It does not have the last copy of another shard.
  *
  * <p>Guard: the node owns no slot and knows the primary.
  *

@@ -166,8 +166,8 @@ public final class UnreachableMemberRule implements Rule.Repair {
 
     /**
      * True if the cluster loses nothing without this member. No view gives it slots. Its shard has a live owner and no replica
-     * follows this member, or its shard has no slots and needs it for no {@link MovedKeys}. What no other node has is never deleted for its
-     * silence.
+     * follows this member, or other shards serve all slots and no {@link MovedKeys} of its shard are out of reach. What no other node has is
+     * never deleted for its silence.
      */
     private static boolean holdsNothing(NodeId id, Member member, Situation situation) {
         Shard shard = situation.shardOf(member);

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * Gap: slots are open, because a move key by key has stopped half way.
  *
  * <p>Action: finish it, to the target or the present primary of its shard. If every copy of the other side is gone, close the
- * slots. Note on the pods if a move has harmed clients, so that it is not repeated unchanged.
+ * slots, and report lost {@link MovedKeys}. Note on the pods if a move has harmed clients, so that it is not repeated unchanged.
  *
  * <p>Evidence: a node says that its slots are open. Both shards have live owners, and the target serves clients and can read the keys.
  *

@@ -47,7 +47,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     /** True if a pod must go before the start: a replica of the dead primary without a copy, or a pod on a skipped volume. */
     private boolean isInTheWay(Member member) {
         if (member.live()) {
-            return Outage.deadPrimaryOf(member, situation).isPresent() && !member.holdsCopy();
+            return LiveCopies.deadPrimaryOf(member, situation).isPresent() && !member.holdsCopy();
         }
         Optional<Volume> volume = situation.cluster().volumes().of(member);
         return !member.ended()
@@ -58,7 +58,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
     /** Such a replica goes last, because it takes over if the user skips a volume that can't start. */
     private boolean hasOlderData(Member member) {
         return member.live()
-                && Outage.deadPrimaryOf(member, situation)
+                && LiveCopies.deadPrimaryOf(member, situation)
                         .filter(id -> startsAheadOf(member, id))
                         .isPresent();
     }
@@ -68,7 +68,7 @@ record RecoveryWaits(Outage outage, SkippedVolumes skipped, Situation situation,
         return outage.best()
                 .filter(CandidateVolume::isComplete)
                 .filter(best -> best.position().map(Position::id).equals(Optional.of(primary))
-                        || Outage.volumesAheadOf(replica, situation).anyMatch(best.volume()::equals))
+                        || LiveCopies.volumesAheadOf(replica, situation).anyMatch(best.volume()::equals))
                 .isPresent();
     }
 

@@ -32,7 +32,7 @@ final class Rejoin {
                     .filter(outage -> outage.shard().equals(shard.id()))
                     .findFirst()
                     .flatMap(Outage::starting);
-            if (chosen.isEmpty() && Outage.restsOnUnseenCopy(shard, situation)) {
+            if (chosen.isEmpty() && LiveCopies.restsOnUnseenCopy(shard, situation)) {
                 continue;
             }
             for (Member member : shard.standing()) {

@@ -138,7 +138,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
         return outage.starting().isEmpty()
                 && member.holdsCopy()
                 && !member.isOnDisk()
-                && Outage.deadPrimaryOf(member, situation).isPresent();
+                && LiveCopies.deadPrimaryOf(member, situation).isPresent();
     }
 
     /** The pod is noted on the volume before it is deleted, so that all operators together remove one pod at a time. */

@@ -10,13 +10,13 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 
 /**
- * Gap: a shard goes on with older data than a volume has. Either the user has skipped or deleted the last primary's volume, or a
+ * Gap: a shard goes on with older data than a volume has. Either the last primary's volume was skipped, deleted or wiped, or a
  * replaced primary has come back from a cut after all servers that knew of its successor had ended.
  *
  * <p>Action: report the loss, and note that the volume is skipped. It is then kept, and no later recovery prefers it for its epoch.
  *
  * <p>Evidence: the takeover is in this plan, and the volume has writes that the replica has never copied. Or the old primary serves, no
- * member is silent, and all agree on its slots, so that none can tell it of its successor any more.
+ * member is silent, and all agree on its slots, so that none can tell it of its successor any more. A standalone one is about to get a new term.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -29,7 +29,8 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         for (NodeName name : draft.promoted()) {
             Member replica = situation.members().get(name);
             if (replica != null && replica.live()) {
-                Outage.volumesAheadOf(replica, situation).forEach(volume -> giveUp(volume, replica, situation, draft));
+                LiveCopies.volumesAheadOf(replica, situation)
+                        .forEach(volume -> giveUp(volume, replica, situation, draft));
             }
         }
         // A paused cluster gets no note, so each plan would report the loss anew.

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  *   <li>The replica was elected and has ended behind a network partition. The operator has seen only the old primary, and has raised its epoch or noted
  *       the volume as superseded.
  * </ol>
+ *
+ * <p>It also finds the superseded volume of a primary, if the only other choice is that of its own replica.
  */
 final class UnseenPromotions {
 

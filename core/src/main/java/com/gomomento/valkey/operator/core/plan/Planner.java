@@ -113,7 +113,6 @@ public final class Planner {
                     new FenceRule(),
                     new TakeoverRule(),
                     new RejoinDelayRule(),
-                    new SkippedPrimaryRule(),
                     new LostShardRule()),
             // A server gets slots only once its maxmemory is safe.
             new Group(
@@ -141,6 +140,7 @@ public final class Planner {
             // VolumeNotesRule writes the annotations that all rules before it have asked for.
             new Group(
                     "Volumes",
+                    new SkippedPrimaryRule(),
                     new VolumeSizeRule(),
                     new RetireVolumesRule(),
                     new ImageTrialRule(),

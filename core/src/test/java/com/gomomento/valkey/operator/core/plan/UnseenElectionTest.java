@@ -6,6 +6,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -60,5 +61,20 @@ class UnseenElectionTest {
         world.step();
 
         assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.CURRENT);
+    }
+
+    @Test
+    void raisingTheEpochsOfTheSmallerSideDoesNotHideTheVolumeOfASuccessor() {
+        world.note(replica, Role.PRIMARY, 6, primary.slots);
+        scene.nodes.remove(replica);
+        primary.clusterOk = false;
+        scene.node(1, 0).frozen().vanished();
+        scene.node(2, 0).frozen().vanished();
+
+        Plan plan = world.step();
+
+        assertThat(only(ValkeyAction.BumpEpoch.class, plan)).isNotEmpty();
+        assertThat(plan.status().loss().orElseThrow()).contains(volumeOf(replica));
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(VolumeNotes.Standing.SKIPPED);
     }
 }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -8,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.Optional;
 
 /**
  * Gap: a shard goes on with older data than a volume has. Either the last primary's volume was skipped, deleted or wiped, or a
@@ -16,7 +18,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
  * <p>Action: report the loss, and note that the volume is skipped. It is then kept, and no later recovery prefers it for its epoch.
  *
  * <p>Evidence: the takeover is in this plan, and the volume has writes that the replica has never copied. Or the old primary serves, no
- * member is silent, and all agree on its slots, so that none can tell it of its successor any more. A standalone one is about to get a new term.
+ * member is silent, and all agree on its slots, so that none can tell it of its successor any more. Or this plan raises its epoch.
  *
  * <p>Guard: the volume has not changed since it was seen.
  *
@@ -43,7 +45,7 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         for (Volume volume : situation.cluster().volumes().own()) {
             VolumeNotesRule.owner(volume, situation)
                     .filter(owner -> isOfForgottenSuccessor(volume, owner, situation)
-                            && (getsNewTerm(owner, situation) || isUndisputed(owner, situation))
+                            && isFinal(volume, owner, situation, draft)
                             && needsNoOtherVolume(owner, situation))
                     .ifPresent(owner -> {
                         SkippedVolumes.note(volume, draft);
@@ -54,14 +56,16 @@ public final class SkippedPrimaryRule implements Rule.Repair {
         }
     }
 
+    /** True if no server with the volume's data can take the slots back from their owner. */
+    private static boolean isFinal(Volume volume, Member owner, Situation situation, Draft draft) {
+        Optional<Member> user = situation.cluster().volumes().user(volume);
+        return overtakes(owner, situation, draft)
+                ? user.stream().allMatch(member -> Outage.isStarting(member, situation))
+                : user.isEmpty() && isUndisputed(owner, situation);
+    }
+
     private static boolean isOfForgottenSuccessor(Volume volume, Member owner, Situation situation) {
-        return situation
-                        .cluster()
-                        .volumes()
-                        .user(volume)
-                        .filter(user -> !(getsNewTerm(owner, situation) && Outage.isStarting(user, situation)))
-                        .isEmpty()
-                && !SkippedVolumes.isNoted(volume)
+        return !SkippedVolumes.isNoted(volume)
                 && VolumeNotesRule.hasHigherEpoch(volume, owner)
                 && VolumeNotes.position(volume).orElseThrow().slots().intersects(owner.slots())
                 && !volume.terminating()
@@ -75,11 +79,19 @@ public final class SkippedPrimaryRule implements Rule.Repair {
                         .anyMatch(member -> (member.is(owner) || member.inSyncWith(owner)) && member.isOnDisk());
     }
 
-    /** True if PrimaryRouteRule gives a standalone primary a new term in this plan. Afterwards, no volume looks newer than it. */
-    private static boolean getsNewTerm(Member owner, Situation situation) {
-        return situation.spec().isStandalone()
-                && !owner.serves()
-                && situation.members().values().stream().noneMatch(situation.missing()::mayHoldUnseen);
+    /**
+     * True if this plan raises a primary's epoch above that of any successor, so that no volume looks newer afterwards. Either the other side of
+     * a cut is given up, or PrimaryRouteRule is about to give a standalone primary a new term.
+     */
+    private static boolean overtakes(Member owner, Situation situation, Draft draft) {
+        if (situation.spec().isStandalone()) {
+            return !owner.serves()
+                    && situation.members().values().stream().noneMatch(situation.missing()::mayHoldUnseen);
+        }
+        return draft.actions().stream()
+                .anyMatch(action -> action instanceof ValkeyAction.BumpEpoch bump
+                        && bump.node().equals(owner.name())
+                        && bump.floor() > 0);
     }
 
     private static boolean isUndisputed(Member owner, Situation situation) {

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -286,7 +287,7 @@ public final class SyncedWrites {
         newest.filter(primary -> takesOver(debt, primary)).ifPresent(primary -> {
             // The operator may have raised its epoch above the successor's.
             boolean isBack = (debt.owners.contains(primary) || reignedEarlier(primary, debt))
-                    && isOnGivenUpSide(debt.owners.getLast(), primary);
+                    && (isOnGivenUpSide(debt.owners.getLast(), primary) || isReportedAndKept(debt.owners.getLast()));
             if (isBack || debt.wasPromotedByHand(primary)) {
                 debt.succeed(primary);
             } else {
@@ -302,6 +303,16 @@ public final class SyncedWrites {
                     .filter(primary -> primary.server().importing().contains(debt.slot()))
                     .forEach(primary -> raise(debt, primary));
         }
+    }
+
+    /** True if a successor has ended, the status reports a loss, and an operator keeps its volume as skipped. */
+    private boolean isReportedAndKept(Roster.Instance successor) {
+        return !successor.exists()
+                && reported.contains(successor.clusterUid())
+                && truth.api().list(Kind.CLAIM).stream()
+                        .filter(claim -> disk(claim).equals(successor.disk()))
+                        .map(claim -> claim.claim().annotations().get(VolumeNotes.STANDING))
+                        .anyMatch(VolumeNotes.Standing.SKIPPED.name()::equals);
     }
 
     /** True if a successor was given up, or is behind the same cut as a primary that was. Its own pod stays if the operator knows it only as a replica. */

@@ -184,4 +184,51 @@ class ResizeTest {
         });
         assertThat(actions(scene.plan(), ResizePod.class)).isEmpty();
     }
+
+    @Test
+    void lessMemoryStillWaitsWhileThePrimaryIsSilent() {
+        scene.nodes.forEach(node -> node.usedBytes = 60 * MIB);
+        long before = replica.maxBytes;
+        wish(60);
+        scene.planAndRemember();
+        primary.answers = false;
+
+        takeThreeSteps(scene);
+
+        assertThat(replica.maxBytes).isEqualTo(before);
+    }
+
+    @Test
+    void aLeavingShardKeepsRoomForItsData() {
+        Scene two = ResizablePods.active(2, 1);
+        two.nodes.forEach(node -> node.usedBytes = (node.shard == 1 ? 60 : 30) * MIB);
+        two.shards = 1;
+        two.resources = new Resources("1", "60Mi", 60 * MIB);
+
+        takeThreeSteps(two);
+
+        assertThat(two.node(1, 0).maxBytes).isGreaterThan(60 * MIB);
+    }
+
+    @Test
+    void aPrimaryDoesNotOutgrowAReplicaThatCannotBeResized() {
+        wish(200);
+        scene.nodes.forEach(node -> node.annotations.orElseThrow().put(Markers.RESIZED_TO, Long.toString(200 * MIB)));
+        primary.sizing = sized(200);
+        replica.sizing = pending(200, 100, "Node didn't have enough capacity: memory");
+
+        Plan plan = scene.plan();
+
+        assertThat(actions(plan, SetDirectives.class))
+                .noneMatch(set -> set.changes().containsKey("maxmemory"));
+        assertThat(only(plan, CreateMember.class).replaces()).hasValue(replica.name);
+        assertThat(plan.status().message()).contains("once " + replica.name + " has it too");
+    }
+
+    private static void takeThreeSteps(Scene scene) {
+        for (int step = 0; step < 3; step++) {
+            new Aftermath(scene, Optional.empty()).of(scene.planAndRemember());
+            scene.now = scene.now.plusSeconds(6);
+        }
+    }
 }

@@ -109,6 +109,7 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
         ClusterSpec spec = situation.inputs().templates().specOf(pod.shard());
         long maxmemory = ServerConfig.maxmemory(spec);
         long most = member.answer().orElseThrow().memory().maxBytes();
+        Optional<Member> smaller = maxmemory > most ? smallerReplica(limits) : Optional.empty();
         if (maxmemory < most) {
             draft.waitUntil(member.name() + " has the maxmemory of the spec");
         } else if (!(sizing.settled() && sizing.inForce().equals(limits))) {
@@ -118,6 +119,11 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
                 resize(member, new ResizePod(pod, wanted.cpu(), wanted.memory()), draft)
                         .ifPresent(this::tellWait);
             }
+        } else if (smaller.isPresent()) {
+            draft.because(
+                    Reason.Kind.PROGRESS,
+                    "primary " + member.name() + " uses its new memory",
+                    smaller.map(replica -> replica.name() + " has it too"));
         } else if (maxmemory != most
                 && !spec.server().directives().containsKey("maxmemory")
                 && !ShardMemory.follows(member, situation)) {
@@ -136,6 +142,21 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
                             new SizeNote(limits, 0, false).text(ServerConfig.resources(spec))),
                     draft);
         }
+    }
+
+    /** A replica holds all that its primary has, so the kernel would end it. Where others set the limits, MaxmemoryRule prevents that. */
+    private Optional<Member> smallerReplica(Limits limits) {
+        // No replica is replaced while slots are open, and their keys may need the room.
+        boolean hasOpenSlots = !member.self().orElseThrow().openSlots().isEmpty();
+        if (!member.ownsSlots() || hasOpenSlots || ShardMemory.follows(member, situation)) {
+            return Optional.empty();
+        }
+        return ShardMemory.running(situation.shardOf(member))
+                .filter(mate -> mate.pod()
+                        .flatMap(PodLimits::reliable)
+                        .filter(has -> has.memoryBytes() > 0 && has.memoryBytes() < limits.memoryBytes())
+                        .isPresent())
+                .findFirst();
     }
 
     /** Shows the kubelet's error at once. The kubelet tries again by itself, so the pod is not replaced yet. */

@@ -36,12 +36,13 @@ public final class MemoryFit {
                 + "; no pod is replaced until the data fits: raise resources.memory or maxmemory, or add shards";
     }
 
-    /** Returns the primaries that have more data than a server of the spec may hold. */
+    /** Returns the primaries that have more data than a server of the spec may hold. Replicas stand in for a primary that is silent. */
     private static Stream<Member> outgrowing(Situation situation) {
         long room = ServerConfig.maxmemory(situation.spec().resolved());
         return situation.live().stream()
-                .filter(member -> member.ownsSlots()
-                        && situation.shardOf(member).wanted()
+                .filter(member -> (member.ownsSlots()
+                                || (member.holdsCopy()
+                                        && situation.shardOf(member).owner().isEmpty()))
                         && outgrows(member.answer().orElseThrow().memory(), room)
                         && !getsMore(member, situation));
     }

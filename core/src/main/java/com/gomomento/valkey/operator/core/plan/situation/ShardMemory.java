@@ -38,7 +38,8 @@ public final class ShardMemory {
         return false;
     }
 
-    private static Stream<Member> running(Shard shard) {
+    /** Returns the members of a shard whose servers run, or may. */
+    public static Stream<Member> running(Shard shard) {
         return shard.standing().stream().filter(ShardMemory::runs);
     }
 

@@ -10,7 +10,6 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
-import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Endpoint;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.Reach;
@@ -149,19 +148,7 @@ final class VolumeScene {
     /** The status says that a mover fills the shard of this primary from a backup. */
     void refill(SceneNode primary) {
         Fill.Lost lost = new Fill.Lost(primary.slots, List.of(Scene.shard(primary.shard)));
-        scene.told = Optional.of(new ClusterStatus(
-                ClusterState.ACTIVE,
-                "",
-                scene.generation,
-                List.of(),
-                scene.shards,
-                List.of(),
-                0,
-                0,
-                0,
-                Optional.empty(),
-                "cache:6379",
-                StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.RESTORE, Optional.of(lost), 0)))));
+        scene.told = Optional.of(scene.statusWith(Fill.begin(MoverUser.RESTORE, Optional.of(lost), 0)));
     }
 
     /** Plans, and carries out the writes to annotations. */

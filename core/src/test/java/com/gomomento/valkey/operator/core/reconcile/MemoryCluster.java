@@ -48,6 +48,8 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
     public final SortedMap<String, Catalog.Secret> secrets = new TreeMap<>();
     public final SortedMap<String, String> annotations = new TreeMap<>();
     public String configRef = "config";
+    public String rotation = "";
+    public Optional<ClusterStatus> published = Optional.empty();
     public List<UserDeclaration> acl = List.of();
     public Optional<String> tlsSecret = Optional.empty();
     public Optional<AclFile> aclFile = Optional.of(scene.accessFile());
@@ -96,6 +98,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
                 .acl(acl)
                 .tlsSecret(tlsSecret)
                 .paused(scene.paused)
+                .rotation(rotation)
                 .build()
                 .withRequests(annotations);
     }
@@ -126,7 +129,7 @@ public final class MemoryCluster implements KubernetesPort, ValkeyPort {
                 declaration(),
                 catalog(),
                 forClients.map(view::withClientObjects).orElse(view),
-                Optional.empty());
+                published);
     }
 
     @Override

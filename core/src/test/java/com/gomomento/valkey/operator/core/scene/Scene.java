@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.scene;
 
 import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Resolution;
@@ -37,6 +38,7 @@ import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -307,5 +309,22 @@ public final class Scene {
 
     public static SortedMap<String, String> sorted(Map<String, String> map) {
         return new TreeMap<>(map);
+    }
+
+    /** Returns the status of an Active cluster that a mover fills. */
+    public ClusterStatus statusWith(Fill fill) {
+        return new ClusterStatus(
+                ClusterState.ACTIVE,
+                "",
+                generation,
+                List.of(),
+                shards,
+                List.of(),
+                0,
+                0,
+                0,
+                Optional.empty(),
+                "cache:6379",
+                StatusDetails.NONE.withFill(Optional.of(fill)));
     }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.TlsFiles;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
@@ -223,6 +224,16 @@ class MovingDataIT {
                 () -> !backups.status(moved, "import.attempt").equals("1")
                         && backups.status(moved, "import.state").equals("Following"));
 
+        ServerView.Login before = moved.operatorLogin();
+        moved.annotate(ClusterDeclaration.ROTATE, "1");
+        Patience.until(
+                LIMIT,
+                "the rotation to wait",
+                () -> scenario.operatorLines().stream()
+                        .anyMatch(
+                                line -> line.says("rotation of internal passwords waits for a restore or an import")));
+        assertThat(moved.operatorLogin()).isEqualTo(before);
+
         moved.patch(Map.of("bootstrap", Map.of("import", Map.of("cutOver", true))));
         long acknowledged = 0;
         long lastWrite = System.nanoTime();
@@ -251,6 +262,7 @@ class MovingDataIT {
                     .isPositive();
             assertThat(next.call(LIMIT, "counter", "GET", "counter")).isEqualTo(stored);
         }
+        Patience.until(LIMIT, "the rotation", () -> !moved.operatorLogin().equals(before));
         scenario.check(moved).settled(LIMIT);
         assertThat(call(moved, "b", "GET", "b")).isEqualTo(new Reply.Text("2"));
         assertThat(call(moved, "first", "GET", "first")).isEqualTo(new Reply.Text("first"));

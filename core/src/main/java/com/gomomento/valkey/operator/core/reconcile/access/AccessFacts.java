@@ -19,6 +19,7 @@ import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.volume.Start;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +99,16 @@ record AccessFacts(
         return pod(member)
                 .filter(pod -> pod.annotations().containsKey(Start.ANNOTATION))
                 .isPresent();
+    }
+
+    /** Returns the pods whose init containers may have copied the users for a server that does not answer yet. No kubelet updates that copy. */
+    List<NodeName> startingFromVolumes() {
+        return view.pods().values().stream()
+                .filter(pod ->
+                        !pod.finished() && !pod.terminating() && pod.machine().isPresent())
+                .map(PodView::name)
+                .filter(name -> hasStartedFromVolume(name) && !servers.containsKey(name))
+                .toList();
     }
 
     /** Returns the members whose servers run, or may be reading their files just now. */

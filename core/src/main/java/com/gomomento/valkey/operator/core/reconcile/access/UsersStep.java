@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.access.Account;
 import com.gomomento.valkey.operator.core.access.Rotation;
 import com.gomomento.valkey.operator.core.access.Ruling;
 import com.gomomento.valkey.operator.core.access.ServerUsers;
+import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
@@ -78,18 +79,32 @@ final class UsersStep {
         Set<NodeName> members = facts.members();
         Set<NodeName> lagging = new TreeSet<>(members);
         proven.forEach(lagging::remove);
-        String asked = facts.declaration().rotation();
-        if (Rotation.isDue(asked, credentials, view.rotation())) {
-            findings.because(AccessMessages.rotating(lagging));
-            boolean everywhere = stored && view.credentialsStored() && lagging.isEmpty();
-            Rotation.step(asked, credentials, view.rotation(), everywhere).ifPresent(secrets::write);
-        }
+        rotate(credentials, stored, lagging, secrets);
         // Other messages tell of a server that starts or is silent, if it has these users as far as anybody knows.
         lagging.removeIf(name -> !facts.servers().containsKey(name) && facts.notes(name, fingerprint));
         if (!lagging.isEmpty()) {
             findings.because(AccessMessages.usersUnderWay(members.size(), lagging));
         }
         return new AccessReport.Users(held ? view.aclFile() : Optional.of(file), stored ? proven : List.of());
+    }
+
+    private void rotate(
+            Credentials credentials, boolean fileIsStored, Set<NodeName> lagging, GatedSecretWriter secrets) {
+        KubernetesView view = facts.view();
+        String asked = facts.declaration().rotation();
+        if (!Rotation.isDue(asked, credentials, view.rotation())) {
+            return;
+        }
+        // The mover's password derives from the operator's, so it would have to begin again.
+        if (facts.fill().filter(Fill::needsMover).isPresent()) {
+            findings.warn(ActionJournal.ACL, "rotation of internal passwords waits for a restore or an import");
+            return;
+        }
+        Set<NodeName> awaited = new TreeSet<>(lagging);
+        awaited.addAll(facts.startingFromVolumes());
+        findings.because(AccessMessages.rotating(awaited));
+        boolean everywhere = fileIsStored && view.credentialsStored() && awaited.isEmpty();
+        Rotation.step(asked, credentials, view.rotation(), everywhere).ifPresent(secrets::write);
     }
 
     SortedMap<NodeName, AccessLedger.UsersCheck> checks() {

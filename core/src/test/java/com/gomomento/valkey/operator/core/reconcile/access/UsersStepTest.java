@@ -4,66 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.access.AccessReport;
 import com.gomomento.valkey.operator.core.access.Account;
-import com.gomomento.valkey.operator.core.access.Ruling;
-import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.LoginOptions;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
-import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
-import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.AccessFile;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.port.ActionResult;
-import com.gomomento.valkey.operator.core.port.UsersPort;
-import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
-import com.gomomento.valkey.operator.core.reconcile.MemoryCluster;
 import com.gomomento.valkey.operator.core.scene.Scene;
-import com.gomomento.valkey.operator.core.scene.SceneNode;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which users the running servers get, and when the operator believes that they have them. */
-class UsersStepTest implements UsersPort {
-    private static final String FIRST = "1".repeat(64);
-    private static final String SECOND = "2".repeat(64);
-    private static final String TYPO = "gte";
-
-    private final MemoryCluster cluster = new MemoryCluster();
-    private final SortedMap<NodeName, SortedMap<String, Account>> servers = new TreeMap<>();
-    private final List<String> disconnected = new ArrayList<>();
-    private final NodeName first = cluster.scene.node(0, 0).name;
-    private ActionResult ofChanges = new ActionResult.Applied();
-    private boolean changesStick = true;
-    private boolean judges = true;
-    private int changes;
-    private Duration spared = Duration.ZERO;
-
-    @BeforeEach
-    void anOpenCluster() {
-        cluster.users = Optional.of(this);
-        for (SceneNode node : cluster.scene.nodes) {
-            servers.put(node.name, new TreeMap<>());
-            Account.parseAll(cluster.scene.accessFile().users())
-                    .forEach(account -> on(node.name).put(account.name(), account));
-        }
-    }
-
+class UsersStepTest extends UsersFixture {
     @Test
     void serversThatHaveTheUsersAreLeftAlone() {
         assertThat(cluster.step().users().orElseThrow().proven()).hasSize(3);
@@ -338,87 +300,5 @@ class UsersStepTest implements UsersPort {
         declare("get", FIRST);
         assertThat(cluster.step().users().orElseThrow().file()).isEqualTo(cluster.aclFile);
         assertThat(changes).isZero();
-    }
-
-    private void declare(String command, String hash) {
-        cluster.roles.put(
-                "role",
-                new Catalog.Usable<>(
-                        new Catalog.AccessRole(List.of(), List.of(new Catalog.AccessRule(command, true)))));
-        cluster.acl = List.of(new UserDeclaration(
-                "shop", List.of(hash), List.of(new UserDeclaration.Permission("role", List.of(), List.of()))));
-    }
-
-    private void inForce(String command, String hash) {
-        declare(command, hash);
-        settle();
-    }
-
-    private void settle() {
-        store(cluster.step().users().orElseThrow().file());
-        cluster.step();
-        disconnected.clear();
-        changes = 0;
-    }
-
-    /** Does what the plan would do with the file. */
-    private void store(Optional<AclFile> file) {
-        cluster.aclFile = file;
-        cluster.scene.nodes.forEach(
-                node -> node.access = file.map(stored -> stored.fingerprint().hex()));
-    }
-
-    private SortedMap<String, Account> on(NodeName server) {
-        return Objects.requireNonNull(servers.get(server));
-    }
-
-    private String line(NodeName server, String user) {
-        return Objects.requireNonNull(on(server).get(user)).line();
-    }
-
-    @Override
-    public SortedMap<NodeName, ServerUsers> list(List<Target> targets) {
-        SortedMap<NodeName, ServerUsers> lists = new TreeMap<>();
-        targets.forEach(target -> lists.put(
-                target.name(),
-                new ServerUsers(
-                        List.copyOf(on(target.name()).values()), Optional.of(Scene.CREDENTIALS.replication()))));
-        return lists;
-    }
-
-    @Override
-    public SortedMap<String, Ruling> judge(Target server, List<String> permissions) {
-        SortedMap<String, Ruling> rulings = new TreeMap<>();
-        permissions.stream()
-                .filter(_ -> judges)
-                .forEach(rules -> rulings.put(
-                        rules,
-                        rules.contains("+" + TYPO)
-                                ? new Ruling.Refused("+" + TYPO, "Unknown command")
-                                : new Ruling.Accepted(rules)));
-        return rulings;
-    }
-
-    @Override
-    public SortedMap<NodeName, ActionResult> change(
-            List<Target> targets, Function<NodeName, ServerUsers.Changes> wanted) {
-        SortedMap<NodeName, ActionResult> results = new TreeMap<>();
-        for (Target target : targets) {
-            ServerUsers.Changes change = wanted.apply(target.name());
-            changes++;
-            spared = change.spared();
-            disconnected.addAll(change.disconnect());
-            if (changesStick) {
-                change.set().forEach(account -> on(target.name()).put(account.name(), account));
-                change.delete().forEach(on(target.name())::remove);
-            }
-            results.put(target.name(), ofChanges);
-        }
-        return results;
-    }
-
-    @Override
-    public SortedMap<NodeName, ActionResult> load(List<Target> targets) {
-        throw new AssertionError("these servers let the operator change their users");
     }
 }

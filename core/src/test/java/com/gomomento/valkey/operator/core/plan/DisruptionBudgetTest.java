@@ -5,11 +5,14 @@ import static com.gomomento.valkey.operator.core.plan.Plans.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -117,5 +120,33 @@ class DisruptionBudgetTest {
         assertThat(actions(scene.plan(), KubernetesAction.ApplyDisruptionBudget.class))
                 .extracting(KubernetesAction.ApplyDisruptionBudget::minAvailable)
                 .containsExactly(5);
+    }
+
+    @Test
+    void aScaleInThatLacksMemoryForbidsNoDrain() {
+        Scene scene = Scene.active(4, 1);
+        scene.shards = 3;
+        scene.nodes.forEach(node -> node.usedBytes = node.maxBytes = 1000);
+        cordon(scene.node(3, 1), scene);
+
+        assertThat(minAvailable(scene)).isEqualTo(7);
+    }
+
+    /** If the write fails, Kubernetes would count the empty successor, and let the drain evict the only copy. */
+    @Test
+    void aDrainedPodWithoutReplicasGetsItsSuccessorOnceTheBudgetCountsIt() {
+        Scene scene = Scene.active(3, 0);
+        cordon(scene.node(0, 0), scene);
+        assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).isEmpty();
+
+        scene.budget = OptionalInt.of(minAvailable(scene));
+
+        assertThat(scene.budget).hasValue(4);
+        assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).hasSize(1);
+    }
+
+    private static void cordon(SceneNode node, Scene scene) {
+        node.machine = "drained";
+        scene.machines.put(node.machine, new Machine(Map.of(), List.of(Machine.Taint.CORDON)));
     }
 }

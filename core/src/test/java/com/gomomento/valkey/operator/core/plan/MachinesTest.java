@@ -114,14 +114,6 @@ class MachinesTest {
     }
 
     @Test
-    void theBudgetCountsTheSuccessorOfAnOnlyCopyBeforeItExists() {
-        Scene scene = Scene.active(3, 0);
-        scene.machines.put("machine-0", new Machine(Map.of(), List.of(Machine.Taint.CORDON)));
-        assertThat(scene.plan().actions()).contains(new KubernetesAction.ApplyDisruptionBudget(4));
-        assertThat(created(scene)).hasSize(1);
-    }
-
-    @Test
     void copiesOnOneMachineAreToldAndMoveApartWhenThereIsAnother() {
         Scene scene = Scene.active(1, 1);
         SceneNode replica = scene.node(0, 1);

@@ -9,7 +9,9 @@ import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Gap: the PodDisruptionBudget is missing, or allows another number of evictions than is safe.
@@ -37,7 +39,7 @@ public final class BudgetRule implements Rule.Repair {
         int surge = (int) draft.actions().stream()
                 .filter(action -> action instanceof KubernetesAction.CreateMember next && isSurge(next, situation))
                 .count();
-        int all = Math.max(wished, situation.members().size()) + surge;
+        int all = Math.max(wished, situation.members().size()) + Math.max(surge, expectsSuccessor(situation) ? 1 : 0);
         // Without replicas the budget is closed at all times, because a drain evicts within milliseconds of its cordon.
         if (surge > 0 || situation.spec().replicasPerShard() == 0 || isMovingAway(situation, draft)) {
             return all;
@@ -61,6 +63,29 @@ public final class BudgetRule implements Rule.Repair {
         return spare ? Math.max(there, 1) - 1 : all;
     }
 
+    /**
+     * Returns what a successor waits for, as a clause. If it came with a write of the budget that fails, Kubernetes would count the empty pod,
+     * and let a drain evict the only copy.
+     */
+    static Optional<String> obstacleToSuccessor(Situation situation) {
+        int minAvailable = situation.cluster().kubernetes().minAvailable().orElse(Integer.MAX_VALUE);
+        return expectsSuccessor(situation)
+                        && minAvailable <= situation.members().size()
+                ? Optional.of("the PodDisruptionBudget counts one more pod")
+                : Optional.empty();
+    }
+
+    private static boolean expectsSuccessor(Situation situation) {
+        return situation.spec().replicasPerShard() == 0
+                && drained(situation).findAny().isPresent()
+                && situation.shards().values().stream().noneMatch(shard -> shard.wanted() && shard.isReplacing());
+    }
+
+    private static Stream<Member> drained(Situation situation) {
+        return situation.live().stream()
+                .filter(member -> situation.inputs().notice(member).isPresent());
+    }
+
     private static boolean isSurge(KubernetesAction.CreateMember next, Situation situation) {
         return !situation.members().containsKey(next.name())
                 && next.replaces()
@@ -71,8 +96,7 @@ public final class BudgetRule implements Rule.Repair {
 
     /** True if the operator itself is moving pods off a Kubernetes node. If it can't do so, the budget allows evictions instead. */
     private static boolean isMovingAway(Situation situation, Draft draft) {
-        return situation.live().stream()
-                        .anyMatch(member -> situation.inputs().notice(member).isPresent())
+        return drained(situation).anyMatch(member -> situation.shardOf(member).wanted() || draft.movesSlots())
                 && situation.members().values().stream().noneMatch(situation::blocked)
                 && situation.ledger().doubt().isEmpty()
                 && draft.reasons().stream().noneMatch(reason -> reason.kind() == Reason.Kind.INPUT);

@@ -72,6 +72,7 @@ public final class RollRule implements Rule.Change {
         }
         Optional<String> obstacle = obstacleUnlessUrgent(outdated, situation)
                 .or(() -> obstacle(situation, draft))
+                .or(() -> BudgetRule.obstacleToSuccessor(situation))
                 .or(() -> replaceNext(situation, draft));
         draft.progress(
                 Draft.Rank.OPERATION, progress + (obstacle.isPresent() ? "; the next pod is replaced" : ""), obstacle);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -349,5 +350,30 @@ class LostMachineTest {
         beyond.forEach(node -> node.ready = false);
         scene.add(2, 0).met = true;
         assertThat(Plans.afterBumps(scene).actions()).anyMatch(ValkeyAction.Forget.class::isInstance);
+    }
+
+    @Test
+    void aPodThatStaysReadyOnAnUnreachableKubernetesNodeIsGivenUp() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lost = scene.node(0, 0).frozen();
+        scene.node(0, 1).linkUp = false;
+        scene.machines.put(
+                lost.machine,
+                new Machine(Map.of(), List.of(new Machine.Taint("node.kubernetes.io/unreachable", "", "NoExecute"))));
+
+        assertItIsGivenUpInTime(lost, scene);
+    }
+
+    @Test
+    void noPrimaryIsGivenUpForAReplicaThatIsBeingDeleted() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode lost = scene.node(0, 0).frozen();
+        lost.ready = false;
+        scene.node(0, 1).linkUp = false;
+        scene.node(0, 1).terminating = true;
+        scene.node(0, 1).deadline = Scene.NOW.minusSeconds(60);
+
+        assertThat(actions(after(60, scene), KubernetesAction.DeletePod.class))
+                .noneMatch(deletion -> deletion.name().equals(lost.name));
     }
 }

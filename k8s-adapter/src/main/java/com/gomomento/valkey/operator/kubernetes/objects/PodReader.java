@@ -269,9 +269,9 @@ final class PodReader {
                 .filter(container -> !container.at("state", "terminated").isEmpty())
                 .findFirst()
                 .map(PodReader::otherContainersExit)
+                .or(() -> restartingSidecar(status))
                 // A sidecar must not excuse a server that fails its own probe.
-                .or(() -> restartingSidecar(status)
-                        .filter(_ -> container(status, "containerStatuses").flag("ready")));
+                .filter(_ -> container(status, "containerStatuses").flag("ready"));
     }
 
     private static Optional<PodView.Exit> restartingSidecar(KubeObject status) {

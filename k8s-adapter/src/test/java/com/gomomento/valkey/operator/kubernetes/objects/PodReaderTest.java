@@ -158,14 +158,16 @@ class PodReaderTest {
 
     /** Its exit code would be taken for the server's. */
     @Test
-    void aFailedSidecarIsNamedAndDoesNotCountAsTheServersEnd() throws IOException {
-        PodView pod = pod("""
+    void aFailedSidecarIsNamedWhileTheServerPassesItsProbe() throws IOException {
+        String status = """
                 {"phase": "Running", "containerStatuses": [
                  {"name": "proxy", "state": {"terminated": {"exitCode": 7}}},
-                 {"name": "valkey", "state": {"running": {}}}]}""");
+                 {"name": "valkey", "ready": true, "state": {"running": {}}}]}""";
+        PodView pod = pod(status);
 
         assertThat(pod.phase()).isEqualTo(Phase.RUNNING);
         assertThat(pod.exit()).contains(new PodView.Exit("Error", Optional.empty(), "container proxy"));
+        assertThat(pod(status.replace("true", "false")).exit()).isEmpty();
     }
 
     /** A service mesh adds an init container. While it can't start, the server can't either. */

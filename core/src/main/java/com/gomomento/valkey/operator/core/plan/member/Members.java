@@ -101,7 +101,7 @@ public final class Members {
         NodeReport report = observation.report(record.name());
         Optional<PodView> pod = Optional.ofNullable(
                         observation.kubernetes().pods().get(record.name()))
-                .map(seen -> report instanceof NodeReport.Reachable ? seen : withoutStaleExit(seen, observation))
+                .map(seen -> report instanceof NodeReport.Reachable ? seen : withoutStaleStatus(seen, observation))
                 .or(() -> report instanceof NodeReport.NotAsked ? Optional.empty() : standIn(record));
         return Member.of(record, pod, report);
     }
@@ -120,25 +120,25 @@ public final class Members {
                         .build());
     }
 
-    /** The exit of a sidecar explains why a pod is not Ready only while Kubernetes hears its kubelet. Otherwise it would vouch for a dead server. */
-    private static PodView withoutStaleExit(PodView pod, Observation observation) {
-        if (pod.finished()
-                || pod.exit().isEmpty()
-                || observation
-                        .kubernetes()
-                        .surroundings()
-                        .machineOf(pod)
-                        .filter(Machine::isUnready)
-                        .isEmpty()) {
+    /**
+     * Drops what would vouch for a dead server. The exit of a sidecar explains why a pod is not Ready only while its Kubernetes node is ready.
+     * And Kubernetes leaves a pod Ready if its node was not ready before it became unreachable (kubernetes/kubernetes#112733).
+     */
+    private static PodView withoutStaleStatus(PodView pod, Observation observation) {
+        Optional<Machine> unready =
+                observation.kubernetes().surroundings().machineOf(pod).filter(Machine::isUnready);
+        if (pod.finished() || unready.isEmpty()) {
             return pod;
         }
+        boolean unreachable =
+                unready.get().taints().stream().anyMatch(taint -> taint.key().equals("node.kubernetes.io/unreachable"));
         return new PodView(
                 pod.name(),
                 pod.uid(),
                 pod.version(),
                 pod.shard(),
                 pod.phase(),
-                pod.ready(),
+                pod.ready() && !unreachable,
                 pod.unreadySince(),
                 pod.deadline(),
                 pod.machine(),

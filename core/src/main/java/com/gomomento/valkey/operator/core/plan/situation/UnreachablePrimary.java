@@ -87,7 +87,7 @@ public final class UnreachablePrimary {
                 primary.pod().flatMap(pod -> pod.details().nodeSilence()).orElseThrow();
         return situation.shardOf(primary).members().stream().noneMatch(member -> member.silent() && !member.is(primary))
                 && followers(primary, situation).stream()
-                        .anyMatch(replica -> replica.holdsCopy()
+                        .anyMatch(replica -> keepsCopy(replica)
                                 && Guards.wasInSync(replica.answer().orElseThrow(), silence));
     }
 
@@ -183,6 +183,11 @@ public final class UnreachablePrimary {
                 && followers.stream().allMatch(other -> byReplica.test(other, id));
     }
 
+    /** The copy of a deleted pod may end at any moment, so no primary is given up for it. */
+    private static boolean keepsCopy(Member replica) {
+        return replica.holdsCopy() && !replica.outlivesPod();
+    }
+
     private static List<Member> followers(Member primary, Situation situation) {
         return situation.shardOf(primary).live().stream()
                 .filter(other -> other.follows().equals(primary.nodeId()))
@@ -201,11 +206,11 @@ public final class UnreachablePrimary {
                 .orElse(noticed);
     }
 
-    /** True if the engine would elect this replica: it had all but the last changes when its primary fell silent. */
+    /** True if this replica's pod stays, and the engine would elect it: it had all but the last changes when its primary fell silent. */
     private static boolean isElectable(Member replica, Member primary, Situation situation) {
         long silentSeconds =
                 Duration.between(lostSince(primary, situation), situation.now()).toSeconds();
-        return replica.holdsCopy()
+        return keepsCopy(replica)
                 && replica.answer()
                         .flatMap(Reachable::replication)
                         // After a standalone failover, a replica may still wait for the earlier primary, and lack all

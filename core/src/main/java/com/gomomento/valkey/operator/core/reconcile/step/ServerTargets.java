@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -98,11 +99,15 @@ public final class ServerTargets {
     }
 
     /**
-     * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays is sure to
-     * have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
+     * Returns the node id that the server of a pod must name before it gets the password. Only a Ready pod that stays on a ready Kubernetes node
+     * is sure to have its address. Any other may be on a Kubernetes node that is gone, or may have been torn down without a report.
      */
     private static Optional<NodeId> mustBe(PodView pod, KubernetesView view) {
-        return pod.ready() && !pod.terminating() ? Optional.empty() : Observations.recordedId(view, pod.name());
+        boolean doubtful =
+                view.surroundings().machineOf(pod).filter(Machine::isUnready).isPresent();
+        return pod.ready() && !pod.terminating() && !doubtful
+                ? Optional.empty()
+                : Observations.recordedId(view, pod.name());
     }
 
     /** Returns the addresses at which a member may still run. */

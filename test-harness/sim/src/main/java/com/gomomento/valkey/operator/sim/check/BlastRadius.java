@@ -116,7 +116,7 @@ public final class BlastRadius extends Invariant {
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         deleted(verb, before).ifPresent(process -> deletedByOperator.add(process.podUid()));
         deleted(verb, before)
-                .filter(process -> before.pod().state().ready()
+                .filter(process -> truth().api().vouchesFor(before)
                         && process.server().awakeFor(UNSEEN_MILLIS)
                         && !truth().cutOff(process)
                         && !nodeLosses.isLost(process, before)

@@ -47,7 +47,7 @@ final class NodeLosses {
                         <= UNSEEN_MILLIS;
         return truth.api().failover().isFast()
                 && missed
-                && (!pod.pod().state().ready() || truth.api().missedKubeletOf(pod, ASKING_MILLIS));
+                && (!truth.api().vouchesFor(pod) || truth.api().missedKubeletOf(pod, ASKING_MILLIS));
     }
 
     /** True if a process with this pod owns slots, and may be given up for one of its replicas. */

@@ -130,7 +130,7 @@ public final class ReplacementFirst extends Invariant {
             SlotSet left = Truth.ownSlots(process.server()).and(process.server().slotsWithKeys());
             boolean cutOff = lastingMillis(cutOffs, process) > 0 || truth().cutOff(process);
             boolean lost = lastingMillis(silences, process) > LONG_MILLIS
-                    && !before.pod().state().ready();
+                    && !truth().api().vouchesFor(before);
             boolean hung = lastingMillis(standstills, process) > LONG_MILLIS;
             boolean givenUp = lost || hung || !process.server().answeredWithin(LONG_MILLIS);
             for (Roster.Instance other : truth().roster().all()) {

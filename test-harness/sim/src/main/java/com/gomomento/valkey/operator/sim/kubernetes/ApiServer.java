@@ -456,4 +456,14 @@ public final class ApiServer {
                 .add(change);
         listeners.forEach(listener -> listener.accept(change));
     }
+
+    /** True if a pod is Ready, and its Node has no taint that says that its kubelet is missing. */
+    public boolean vouchesFor(Stored pod) {
+        return pod.pod().state().ready()
+                && pod.pod()
+                        .state()
+                        .machine()
+                        .filter(nodes.unreachable::contains)
+                        .isEmpty();
+    }
 }

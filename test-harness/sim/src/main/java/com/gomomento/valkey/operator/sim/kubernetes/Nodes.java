@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.Timeline;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,11 @@ final class Nodes {
         List<Machine.Taint> present = taints.computeIfAbsent(machine, _ -> new ArrayList<>());
         present.add(taint);
         return () -> present.remove(taint);
+    }
+
+    /** True for one in four Nodes that become unreachable: Kubernetes leaves the pods Ready if the Node was not ready before. */
+    boolean leavesPodsReady(Instant now) {
+        return shown && now.toEpochMilli() % 4 == 0;
     }
 
     /** Lets operators see all Nodes from now on. */

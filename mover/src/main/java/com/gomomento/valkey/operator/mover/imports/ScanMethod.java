@@ -5,6 +5,7 @@ import static com.gomomento.valkey.operator.mover.task.Sleep.sleep;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +46,7 @@ final class ScanMethod {
         boolean mayPause = WritePause.obstacle(context.shards()).isEmpty();
         warnings.report(context.progress(), "");
         context.progress().phase(Progress.Phase.CUTTING_OVER);
+        List<String> unpauses = mayPause ? WritePause.unpauses(context.shards()) : List.of();
         Optional<WritePause> pause = mayPause ? Optional.of(WritePause.begin(context.shards())) : Optional.empty();
         WriteCounters before = counters().since(beforeFirstPass) == WriteCounters.Verdict.UNCHANGED
                 ? beforeFirstPass
@@ -53,7 +55,7 @@ final class ScanMethod {
         context.destination().awaitReplicas(Deadline.in(REPLICAS));
         context.progress().keys(context.destination().keyspace().total());
         if (pause.isPresent()) {
-            pause.get().extend(context.pause(), () -> requireNoChange(before));
+            pause.get().extend(context.pause(), () -> requireNoChangeInPause(before, unpauses));
             warnings.report(context.progress(), context.pausedMessage());
             return;
         }
@@ -74,6 +76,15 @@ final class ScanMethod {
         warnings.report(
                 context.progress(), "the source may have changed since the first scan began, so it is scanned again");
         return pass(() -> pause.ifPresent(WritePause::renew));
+    }
+
+    /** A save sets the counter of changes back. Then only a pause that nobody has ended shows that nothing was written. */
+    private void requireNoChangeInPause(WriteCounters before, List<String> unpauses) {
+        if (requireNoChange(before) != WriteCounters.Verdict.UNCHANGED
+                && !WritePause.unpauses(context.shards()).equals(unpauses)) {
+            throw new Failure("somebody ended the write pause on the source during the last scan, so the source may"
+                    + " have writes that the cluster lacks; keep the applications on the source");
+        }
     }
 
     private WriteCounters.Verdict requireNoChange(WriteCounters before) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.mover.imports;
 
 import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +39,19 @@ final class WritePause {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns how often each server has run CLIENT UNPAUSE. Redis 6.2 does not count that, and a service may hide it. */
+    static List<String> unpauses(List<SourceShard> shards) {
+        return Workers.askAll(shards, shard -> {
+            try {
+                Reply reply = shard.ask("INFO", "commandstats");
+                Info stats = Info.parse(reply instanceof Reply.Rejected ? "" : reply.text());
+                return stats.parts("cmdstat_client|unpause").find("calls").orElse("0");
+            } catch (IOException e) {
+                throw shard.explain(e);
+            }
+        });
     }
 
     static WritePause begin(List<SourceShard> shards) {

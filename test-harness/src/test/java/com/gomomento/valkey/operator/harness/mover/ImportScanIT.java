@@ -50,6 +50,26 @@ class ImportScanIT {
         ground.assertSame(source, target);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PING,Completed,paused until", "CLIENT UNPAUSE,Failed,somebody ended the write pause"})
+    void aSaveInTheLastScanMattersOnlyIfThePauseWasEnded(String meanwhile, String stage, String message) {
+        ImportSide source = ground.redis("NEWEST");
+        source.call("SET a 1");
+        ObjectNode task = ground.task(source, ImportGround.TO_SCAN + AND_TO_PAUSE, ground.standalone());
+        Gate gate = ground.gate(source, task);
+        Mover mover = ground.follow(task);
+        source.call("SET b 1");
+        gate.holdingRequest("DUMP");
+        ground.askForCutOver();
+        gate.awaitHeld(mover);
+
+        source.call(meanwhile);
+        source.callAll("SAVE");
+        gate.open();
+
+        Mover.assertEnded(mover.result(), stage, message);
+    }
+
     @Test
     void scansAnUnchangedClusterOnce() {
         ImportSide source = ground.client(MoverCluster.form(ground.servers(), Release.V9_1, 2, 0));

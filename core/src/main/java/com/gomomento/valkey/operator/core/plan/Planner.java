@@ -137,6 +137,8 @@ public final class Planner {
             // These act only if no rule before them has anything to do.
             new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
             new Group("Records of pods", new BudgetRule(), new BookkeepingRule()),
+            // SkippedPrimaryRule has to know of a new term.
+            new Group("Standalone primaries", new PrimaryRouteRule()),
             // VolumeNotesRule writes the annotations that all rules before it have asked for.
             new Group(
                     "Volumes",
@@ -148,7 +150,6 @@ public final class Planner {
             new Group(
                     "Clients",
                     new AccessRule(),
-                    new PrimaryRouteRule(),
                     new StandaloneServicesRule(),
                     new ExternalServiceRule(),
                     new AnnounceRule(),

@@ -71,12 +71,12 @@ public final class OpenSlotsRule implements Rule.Repair {
     }
 
     private static void sendOn(Member source, NodeId peer, SlotSet slots, Situation situation, Draft draft) {
-        if (member(peer, situation)
-                .filter(named -> awaitsKeys(source, named, slots, situation, draft))
+        Optional<Member> known = member(peer, situation);
+        if (known.filter(named -> awaitsKeys(source, named, slots, situation, draft))
                 .isPresent()) {
             return;
         }
-        Optional<Member> target = member(peer, situation).flatMap(named -> importer(named, slots, situation));
+        Optional<Member> target = known.flatMap(named -> importer(named, slots, situation));
         if (target.isPresent()) {
             move(source, target.get(), slots, situation, draft);
         } else if (gone(peer, situation)) {

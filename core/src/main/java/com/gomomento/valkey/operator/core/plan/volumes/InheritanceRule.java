@@ -112,16 +112,15 @@ public final class InheritanceRule implements Rule.Repair {
         if (!own.isEmpty() && !Filling.isNew(situation)) {
             Ancestry data = DataHistory.ancestry(situation);
             String ancestry = data.text();
-            String restoring = Filling.of(situation)
-                    .flatMap(Fill::inPlace)
-                    .map(Fill.InPlace::undoBackup)
-                    .orElse("");
+            Optional<Fill> fill = Filling.of(situation);
+            Optional<Fill> refill = fill.filter(any -> any.lost().isPresent());
+            String restoring =
+                    fill.flatMap(Fill::inPlace).map(Fill.InPlace::undoBackup).orElse("");
             for (Volume volume : own) {
                 draft.volumes().note(volume, VolumeNotes.ANCESTRY, ancestry);
                 draft.volumes().note(volume, HALF_RESTORED, restoring);
-                boolean refilling = Filling.of(situation)
-                        .filter(fill -> fill.lost().isPresent() && fill.closes(volume.shard()))
-                        .isPresent();
+                boolean refilling =
+                        refill.filter(any -> any.closes(volume.shard())).isPresent();
                 draft.volumes().note(volume, HALF_REFILLED, refilling ? "true" : "");
                 if (!restoring.isEmpty()
                         || (data.replacedAt().isPresent() && !VolumeNotes.has(volume, OLD_BOOTSTRAP))) {

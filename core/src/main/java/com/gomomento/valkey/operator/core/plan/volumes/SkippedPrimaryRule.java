@@ -43,9 +43,14 @@ public final class SkippedPrimaryRule implements Rule.Repair {
 
     private static void giveUpForgottenSuccessors(Situation situation, Draft draft) {
         for (Volume volume : situation.cluster().volumes().own()) {
+            Optional<Member> user = situation.cluster().volumes().user(volume);
+            if (user.isPresent() && !Outage.isStarting(user.get(), situation)) {
+                continue;
+            }
             VolumeNotesRule.owner(volume, situation)
                     .filter(owner -> isOfForgottenSuccessor(volume, owner, situation)
-                            && isFinal(volume, owner, situation, draft)
+                            && (overtakes(owner, situation, draft)
+                                    || (user.isEmpty() && isUndisputed(owner, situation)))
                             && needsNoOtherVolume(owner, situation))
                     .ifPresent(owner -> {
                         SkippedVolumes.note(volume, draft);
@@ -54,14 +59,6 @@ public final class SkippedPrimaryRule implements Rule.Repair {
                         }
                     });
         }
-    }
-
-    /** True if no server with the volume's data can take the slots back from their owner. */
-    private static boolean isFinal(Volume volume, Member owner, Situation situation, Draft draft) {
-        Optional<Member> user = situation.cluster().volumes().user(volume);
-        return overtakes(owner, situation, draft)
-                ? user.stream().allMatch(member -> Outage.isStarting(member, situation))
-                : user.isEmpty() && isUndisputed(owner, situation);
     }
 
     private static boolean isOfForgottenSuccessor(Volume volume, Member owner, Situation situation) {
@@ -81,17 +78,14 @@ public final class SkippedPrimaryRule implements Rule.Repair {
 
     /**
      * True if this plan raises a primary's epoch above that of any successor, so that no volume looks newer afterwards. Either the other side of
-     * a cut is given up, or PrimaryRouteRule is about to give a standalone primary a new term.
+     * a cut is given up, or a standalone primary gets a new term.
      */
     private static boolean overtakes(Member owner, Situation situation, Draft draft) {
-        if (situation.spec().isStandalone()) {
-            return !owner.serves()
-                    && situation.members().values().stream().noneMatch(situation.missing()::mayHoldUnseen);
-        }
+
         return draft.actions().stream()
                 .anyMatch(action -> action instanceof ValkeyAction.BumpEpoch bump
                         && bump.node().equals(owner.name())
-                        && bump.floor() > 0);
+                        && (bump.floor() > 0 || situation.spec().isStandalone()));
     }
 
     private static boolean isUndisputed(Member owner, Situation situation) {

@@ -4,6 +4,9 @@ import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -53,6 +56,14 @@ public final class Manifests {
         String version = LocalCluster.minorVersion(scenario.bench().client()) < 36 ? "v1beta1" : "v1";
         return yaml.replace("NAME", scenario.namespace())
                 .replace("/v1\nkind: Mutating", "/" + version + "\nkind: Mutating");
+    }
+
+    /** Applies a manifest as {@link #forThisKubernetes} returns it. Returns its file, with which the objects can be deleted. */
+    public static String apply(String name, String yaml, Scenario scenario, Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve(name + ".yaml"), forThisKubernetes(yaml, scenario))
+                .toString();
+        scenario.bench().kubectl().run("apply", "-f", file);
+        return file;
     }
 
     /** The spec of a plain cluster. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,9 +66,7 @@ class EnvironmentsIT {
 
     @Test
     void rulesOfAPlatformAreToldAndCanBeMet(Scenario scenario, @TempDir Path folder) throws IOException {
-        String rules = Files.writeString(folder.resolve("rules.yaml"), Manifests.forThisKubernetes(RULES, scenario))
-                .toString();
-        scenario.bench().kubectl().run("apply", "-f", rules);
+        String rules = Manifests.apply("rules", RULES, scenario, folder);
         try {
             // The API server takes up policies once a second.
             Patience.pause(Duration.ofSeconds(3));

@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -70,9 +69,7 @@ class PlatformServicesIT {
     @Test
     void aStandaloneClusterGetsTheLoadBalancerThatItAsksFor(Scenario scenario, @TempDir Path folder)
             throws IOException {
-        String rules = Files.writeString(folder.resolve("rules.yaml"), Manifests.forThisKubernetes(RULES, scenario))
-                .toString();
-        scenario.bench().kubectl().run("apply", "-f", rules);
+        String rules = Manifests.apply("rules", RULES, scenario, folder);
         try {
             // The API server takes up policies once a second.
             Patience.pause(Duration.ofSeconds(3));

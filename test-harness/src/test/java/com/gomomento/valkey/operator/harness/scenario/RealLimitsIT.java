@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +60,7 @@ class RealLimitsIT {
 
     @Test
     void aCacheUnderALimitRangeEvictsKeysAndNoPodIsKilled(Scenario scenario, @TempDir Path folder) throws IOException {
-        apply(LIMIT_RANGE, scenario, folder);
+        Manifests.apply("rules", LIMIT_RANGE, scenario, folder);
         ValkeyClusterHandle cluster = form(scenario, 1, Map.of("valkey", Map.of("maxmemory-policy", "allkeys-lru")));
         Set<String> pods = cluster.podNames();
 
@@ -79,7 +78,7 @@ class RealLimitsIT {
     @Test
     void aPolicyThatOverrulesEverySizeLowersMaxmemoryAndCausesOneRollingUpdate(Scenario scenario, @TempDir Path folder)
             throws IOException {
-        String policy = apply(POLICY, scenario, folder);
+        String policy = Manifests.apply("rules", POLICY, scenario, folder);
         try {
             // The API server takes up policies once a second.
             Patience.pause(Duration.ofSeconds(3));
@@ -110,13 +109,6 @@ class RealLimitsIT {
         } finally {
             scenario.bench().kubectl().run("delete", "-f", policy);
         }
-    }
-
-    private static String apply(String manifest, Scenario scenario, Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve("rules.yaml"), Manifests.forThisKubernetes(manifest, scenario))
-                .toString();
-        scenario.bench().kubectl().run("apply", "-f", file);
-        return file;
     }
 
     private static ValkeyClusterHandle form(Scenario scenario, int replicas, Map<String, Object> config) {

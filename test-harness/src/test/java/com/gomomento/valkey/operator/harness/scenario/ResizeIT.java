@@ -3,14 +3,17 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Running servers get more or less memory. Where a machine has no room for it, users read why. */
 @ScenarioTest
@@ -58,6 +61,30 @@ class ResizeIT {
             assertThat(writer.failures()).isEmpty();
         }
         assertThat(members(cluster)).isEqualTo(before);
+    }
+
+    @Test
+    void aPrimaryUsesMoreMemoryOnlyOnceItsReplicaHasIt(Scenario scenario, @TempDir Path folder) throws IOException {
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
+        Pod primary = cluster.member(0, true);
+        String before = Servers.directive(primary, "maxmemory");
+        String others = "request.operation == 'CREATE' || (object.spec != oldObject.spec && request.name != '"
+                + primary.getMetadata().getName() + "')";
+
+        try (Denial _ = Denial.of("pods, pods/resize", others, scenario, folder)) {
+            want(scenario, "192Mi");
+            cluster.awaitMessage("the test denies it", LIMIT);
+            Patience.until(
+                    LIMIT,
+                    "the primary's pod to grow",
+                    () -> Servers.memoryInForce(cluster.member(0, true)).equals(new Quantity("192Mi")));
+            Patience.pause(Duration.ofSeconds(2));
+            assertThat(Servers.directive(primary, "maxmemory")).isEqualTo(before);
+        }
+
+        awaitMemory(cluster, "192Mi");
+        scenario.check(cluster).settled(LIMIT);
+        assertThat(Long.parseLong(Servers.directive(primary, "maxmemory"))).isGreaterThan(Long.parseLong(before));
     }
 
     private static void resize(Scenario scenario, ValkeyClusterHandle cluster, String memory) {

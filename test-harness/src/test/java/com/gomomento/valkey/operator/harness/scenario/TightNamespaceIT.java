@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.harness.mover.SeaweedFs;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,9 +43,9 @@ class TightNamespaceIT {
     @Test
     void backupsRecoveriesAndRefillsFitWhereOneMoreServerFits(Scenario scenario, @TempDir Path folder)
             throws IOException {
-        String rules = apply("rules", EnvironmentsIT.RULES, scenario, folder);
+        String rules = Manifests.apply("rules", EnvironmentsIT.RULES, scenario, folder);
         try (SeaweedFs s3 = Backups.s3Server(folder)) {
-            apply("limits", LIMITS, scenario, folder);
+            Manifests.apply("limits", LIMITS, scenario, folder);
             roomFor(1, scenario, folder);
             // The API server takes up policies once a second.
             Patience.pause(Duration.ofSeconds(3));
@@ -176,14 +175,7 @@ class TightNamespaceIT {
             spec:
               hard: {pods: %1$d, requests.cpu: %2$dm, limits.cpu: %2$dm, requests.memory: %3$dMi, limits.memory: %3$dMi}
             """.formatted(servers, 100 * servers, 96 * servers);
-        apply("quota", quota, scenario, folder);
-    }
-
-    private static String apply(String name, String manifest, Scenario scenario, Path folder) throws IOException {
-        String file = Files.writeString(folder.resolve(name + ".yaml"), Manifests.forThisKubernetes(manifest, scenario))
-                .toString();
-        scenario.bench().kubectl().run("apply", "-f", file);
-        return file;
+        Manifests.apply("quota", quota, scenario, folder);
     }
 
     private static void kubectl(Scenario scenario, String verb, String... arguments) {

@@ -106,7 +106,7 @@ record Snapshots(
                 && (!Restrictions.needLabels(cluster, catalog)
                         || namespaces.read(key.namespace()) instanceof Decoded.Usable)
                 && secrets.reread(key)
-                && copies.read(cluster)
+                && copies.read(cluster, backups.areListed())
                 && ClusterObserver.reads(ResourceKind.SECRET, key).stream()
                         .allMatch(own -> writer.fetch(ResourceKind.SECRET, own).conclusive());
     }

@@ -32,11 +32,14 @@ class VolumeListTest {
 
     private static final String STORAGE = ", \"storage\": {\"size\": \"1Gi\"}";
 
+    private static final String REFILLS =
+            ", \"backup\": {\"onShardLoss\": \"Restore\", \"store\": {\"volume\": {\"claimName\": \"b\"}}}";
+
     /** Objects by the plural of their kind, and by their name. */
     private final Map<String, Map<String, String>> objects = new ConcurrentHashMap<>();
 
     private final List<String> wakes = new CopyOnWriteArrayList<>();
-    private volatile boolean mayListClaims = true;
+    private volatile String forbidden = "unlisted";
     private final Mirror mirror = new Mirror(new Budgets(12 << 20));
     private final FakeApiServer server = new FakeApiServer(this::answer);
     private final Fabric8KubernetesPort port =
@@ -63,12 +66,12 @@ class VolumeListTest {
 
     @Test
     void theOperatorStartsWithoutTheRightOnClaimsAndWakesClustersOnceItHasIt() throws Exception {
-        mayListClaims = false;
+        forbidden = "persistentvolumeclaims";
         cluster("orders", STORAGE);
         start();
         assertThat(present("orders").view().details().volumes()).isEmpty();
 
-        mayListClaims = true;
+        forbidden = "nothing";
         await(() -> wakes.size() == 2);
         assertThat(present("orders").view().details().volumes()).contains(VolumeView.NONE);
     }
@@ -130,24 +133,48 @@ class VolumeListTest {
 
     @Test
     void aRefreshFindsTheClaimsAndBackupsThatTheWatchesHaveNotReported() throws Exception {
-        cluster(
-                "orders",
-                STORAGE
-                        + ", \"backup\": {\"onShardLoss\": \"Restore\", \"store\": {\"volume\": {\"claimName\": \"b\"}}}");
+        cluster("orders", STORAGE + REFILLS);
         start();
         ClusterDeclaration cluster = present("orders").declaration();
         claim("late", "orders", "0", "");
-        put(
-                "valkeybackups",
-                "nightly",
-                ", \"creationTimestamp\": \"2026-11-30T12:00:00Z\"}, \"spec\": {\"clusterRef\": \"orders\"}");
+        backup("nightly");
 
         assertThat(port.refresh(cluster)).isTrue();
         assertThat(present("orders").view().volumes().volumes()).containsOnlyKeys("late");
         assertThat(mirror.backupsOf(cluster.key())).hasSize(1);
 
-        mayListClaims = false;
+        forbidden = "persistentvolumeclaims";
         assertThat(port.refresh(cluster)).isFalse();
+    }
+
+    @Test
+    void backupsWithoutRoomFailNoRefresh() throws Exception {
+        cluster("orders", REFILLS);
+        start();
+        ClusterDeclaration cluster = present("orders").declaration();
+        for (int i = 0; i < 1100; i++) {
+            backup("hourly-" + i);
+        }
+
+        assertThat(port.refresh(cluster)).isTrue();
+        assertThat(mirror.backupsOf(cluster.key())).hasSizeBetween(1, 1099);
+    }
+
+    @Test
+    void backupsThatWereNeverListedFailNoRefresh() throws Exception {
+        forbidden = "valkeybackups";
+        cluster("orders", REFILLS);
+        start();
+
+        assertThat(present("orders").view().details().backups()).isEmpty();
+        assertThat(port.refresh(present("orders").declaration())).isTrue();
+    }
+
+    private void backup(String name) {
+        put(
+                "valkeybackups",
+                name,
+                ", \"creationTimestamp\": \"2026-11-30T12:00:00Z\"}, \"spec\": {\"clusterRef\": \"orders\"}");
     }
 
     private void start() throws InterruptedException {
@@ -201,7 +228,7 @@ class VolumeListTest {
         if (FakeApiServer.isWatch(exchange)) {
             FakeApiServer.stream(exchange);
             Thread.sleep(Duration.ofMinutes(5));
-        } else if (last.equals("unlisted") || (last.equals("persistentvolumeclaims") && !mayListClaims)) {
+        } else if (last.equals(forbidden)) {
             FakeApiServer.json(exchange, 403, FakeApiServer.status(403, "Forbidden", "no right on claims"));
         } else if (all("valkeyclusters").containsKey(last)) {
             FakeApiServer.json(exchange, 200, all("valkeyclusters").getOrDefault(last, ""));

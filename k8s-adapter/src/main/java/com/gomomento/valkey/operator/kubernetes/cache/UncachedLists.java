@@ -20,16 +20,21 @@ import java.util.function.Predicate;
 /** Lists a cluster's claims and ValkeyBackups directly from the API server. A watch may be late, and that must not be taken for a loss of data. */
 public record UncachedLists(ApiServer api, Mirror mirror) {
 
-    /** Stores the claims and backups from which a lost shard could be restored. Returns false if the mirror may still lack one of them. */
-    public boolean read(ClusterDeclaration cluster) {
+    /**
+     * Stores the claims and backups from which a lost shard could be restored. Returns false if a list fails, or a claim finds no room.
+     *
+     * @param seesBackups false if the cluster's view has no list of backups. A lost shard then waits for one anyway.
+     */
+    public boolean read(ClusterDeclaration cluster, boolean seesBackups) {
         ClusterKey key = cluster.key();
         Optional<ClusterStatus> status = mirror.clusters
                 .get(ObjectName.of(key))
                 .flatMap(seen -> seen.value().status());
         List<DeclarationDetails> asked = SpecInForce.eitherOf(cluster, status).toList();
-        boolean restores = asked.stream()
-                .flatMap(details -> details.backup().stream())
-                .anyMatch(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE);
+        boolean restores = seesBackups
+                && asked.stream()
+                        .flatMap(details -> details.backup().stream())
+                        .anyMatch(backup -> backup.onShardLoss() == BackupSpec.OnShardLoss.RESTORE);
         boolean hasVolumes =
                 asked.stream().anyMatch(details -> details.storage().isPresent());
         String selector = ResourceKind.CLAIM.labelSelector().orElseThrow() + "," + Markers.INSTANCE + "=" + key.name();
@@ -49,7 +54,9 @@ public record UncachedLists(ApiServer api, Mirror mirror) {
                     }
                 }
             });
-            return leftOut.isEmpty();
+            // A ValkeyBackup without room is ignored. Waiting for it would stop new certificates, repairs, and the
+            // retention that makes room.
+            return leftOut.isEmpty() || cache.kind() == ResourceKind.BACKUP;
         } catch (WatchFailure e) {
             return false;
         } catch (InterruptedException e) {

@@ -53,7 +53,7 @@ public final class BackupViews implements AutoCloseable {
      * Returns the view with backups and movers. Until ValkeyBackups have been listed, the view is unchanged, because no backup would seem to exist.
      */
     public KubernetesView addTo(KubernetesView view, ClusterDeclaration cluster) {
-        if (!watches.hasListed(ResourceKind.BACKUP)) {
+        if (!areListed()) {
             return view;
         }
         ClusterKey key = cluster.key();
@@ -67,6 +67,11 @@ public final class BackupViews implements AutoCloseable {
                 .map(mover -> withLastLine(mover, key))
                 .toList();
         return view.withBackups(new BackupView(mirror.backupsOf(key), referred, movers, List.of(), requested));
+    }
+
+    /** False while the CRD of ValkeyBackups or the right to list them has always been missing. */
+    public boolean areListed() {
+        return watches.hasListed(ResourceKind.BACKUP);
     }
 
     private Optional<Backup> backup(ClusterKey cluster, String name) {

@@ -46,12 +46,11 @@ public final class BackupPlanner {
             Ledger ledger,
             Instant now) {
         Optional<BackupView> seen = observation.kubernetes().details().backups();
-        if (seen.isEmpty() || declaration.paused() || declaration.deleting()) {
+        if (seen.isEmpty() || declaration.paused() || observation.kubernetes().isCollected(declaration)) {
             return List.of();
         }
         BackupView view = seen.get();
-        List<BackupAction> actions = new ArrayList<>(
-                Expiry.actions(declaration.uid(), declaration.details().backup(), view, published, now));
+        List<BackupAction> actions = new ArrayList<>();
         nextBackup(published)
                 .filter(due -> !due.isAfter(now) && nextBackup(plan.status()).equals(Optional.of(due)))
                 .ifPresent(due -> actions.add(new BackupAction.Create(
@@ -76,6 +75,8 @@ public final class BackupPlanner {
                                 situation, plan.actions().stream().anyMatch(BackupPlanner::changesServers)));
                     });
         }
+        // A step runs only the first actions, and a deletion that a finalizer holds comes again each time.
+        actions.addAll(Expiry.actions(declaration.uid(), declaration.details().backup(), view, published, now));
         view.backups().stream()
                 .filter(backup -> !backup.note().written())
                 .forEach(backup -> actions.add(new BackupAction.WriteStatus(backup, backup.status())));

@@ -26,6 +26,7 @@ import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.Observation;
+import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,7 @@ final class BackupScene {
     final Map<String, String> annotations = new TreeMap<>();
 
     boolean backupsCanBeListed = true;
+    boolean heldByFinalizer;
     boolean usersAreInForce = true;
     boolean scheduled = true;
     Optional<ClusterStatus> published;
@@ -126,11 +128,13 @@ final class BackupScene {
     /** Plans, publishes, and carries out the writes for backups. */
     Plan step() {
         Scene.Input input = scene.input();
-        ClusterDeclaration declaration =
-                input.declaration().withDetails(details).withRequests(annotations);
+        ClusterDeclaration declaration = input.declaration().withDetails(details).withRequests(annotations).toBuilder()
+                .deleting(heldByFinalizer)
+                .build();
         Observation seen = input.observation();
         List<NodeName> proven = usersAreInForce ? List.copyOf(seen.reports().keySet()) : List.of();
-        KubernetesView view = withNote(seen.kubernetes());
+        KubernetesView view = withNote(seen.kubernetes())
+                .withSurroundings(new Surroundings(scene.machines, List.of(), heldByFinalizer));
         Observation observation = new Observation(
                 backupsCanBeListed
                         ? view.withBackups(

@@ -66,6 +66,16 @@ class RefillTest {
                 .contains(new ClusterEvent(false, "Restored", "the restore of backup newest has ended"));
     }
 
+    @Test
+    void aDeletedClusterThatAFinalizerHoldsIsStillRefilled() {
+        taken("nightly", 7);
+        world.heldByFinalizer = true;
+
+        loseAShard();
+
+        assertThat(world.job(MoverTask.Restore.class).slots()).isEqualTo(LOST);
+    }
+
     @ParameterizedTest
     @CsvSource({"150, 2 min", "7150, 119 min", "7250, 2 h", "27000, 7 h"})
     void theConditionSaysHowOldTheBackupWasAtTheLoss(long seconds, String age) {

@@ -295,4 +295,23 @@ class RetentionTest {
         world.step();
         return world.backups.stream().filter(Backup::isGood).map(Backup::name).toList();
     }
+
+    @Test
+    void aBackupThatCannotBeDeletedHoldsUpNoOther() {
+        BackupScene held = new BackupScene(Scene.active(2, 0));
+        Backup old = held.add(
+                "old",
+                Scene.NOW.minusSeconds(3600),
+                BackupScene.completed(held.scene.uid, Scene.NOW).in(BackupStatus.State.COMPLETED, "expired", true));
+        held.awaitMover();
+        held.report(MoverReport.Stage.COMPLETED, "");
+        held.pass(Duration.ofHours(1));
+        held.refuse(new BackupAction.Delete(old).key(), 100, "denied by a policy");
+        held.add("next", held.scene.now, BackupStatus.NEW);
+
+        held.steps(6);
+
+        assertThat(held.tasks.getLast().job()).isInstanceOf(MoverTask.Take.class);
+        assertThat(held.status("old").message()).contains("finalizers");
+    }
 }

@@ -87,6 +87,9 @@ class DeletionIT {
             scenario.faults().kill(primary);
             scenario.check(cluster).replacedThough(primary, "Updating", FORMING);
             canaries.assertAll();
+            Backups backups = new Backups(scenario);
+            cluster.patch(Map.of("backup", Map.of("store", backups.volume())));
+            backups.take("last", cluster);
 
             scenario.bench()
                     .kubectl()
@@ -102,7 +105,7 @@ class DeletionIT {
                     "only the ValkeyCluster to be left",
                     () -> left(scenario).size() == 1);
             scenario.check(cluster).calmWithin(GOING, Duration.ofSeconds(3));
-            assertThat(scenario.history().podNames()).hasSize(3);
+            assertThat(scenario.history().podNames()).contains("shop-backup").hasSize(4);
         } finally {
             finalizers.accept("[]");
         }

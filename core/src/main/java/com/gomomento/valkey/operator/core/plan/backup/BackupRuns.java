@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 public final class BackupRuns {
     private static final int ATTEMPTS = 3;
     private static final Duration USUAL_START = Duration.ofSeconds(30);
+    private static final Duration USUAL_DELETION = Duration.ofMinutes(5);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY = Duration.ofHours(6);
 
@@ -165,7 +166,7 @@ public final class BackupRuns {
                     backup,
                     cannotStart(mover) && awaitsFormerStore(backup) ? BackupStatus.NEW : taken(status, mover, report));
         } else if (report.stage() == MoverReport.Stage.COMPLETED && status.state() == BackupStatus.State.COMPLETED) {
-            actions.add(new BackupAction.Delete(backup));
+            delete(backup, mover);
         } else if (report.stage() == MoverReport.Stage.COMPLETED) {
             write(backup, status.in(BackupStatus.State.FAILED, status.message(), false));
         } else if (report.isFinal() || keepsBackupWaiting(mover) || QuotaRoom.isNeeded(situation)) {
@@ -175,6 +176,20 @@ public final class BackupRuns {
                     : "expired, but its files could not be deleted yet: "
                             + (report.isFinal() ? report.message() : BackupWords.progress(report));
             write(backup, failedOnce(status, message, true));
+        }
+    }
+
+    /** Deletes a ValkeyBackup whose files are gone. Its mover stays as long as it does, unless the next backup needs the mover's name. */
+    private void delete(Backup backup, Mover mover) {
+        if (view.current().isPresent() && !situation.isRecent(mover.createdAt(), USUAL_DELETION)) {
+            write(
+                    backup,
+                    failedOnce(
+                            backup.status(),
+                            "expired, and its files are deleted; if it stays, check its finalizers and admission policies",
+                            true));
+        } else {
+            actions.add(new BackupAction.Delete(backup));
         }
     }
 

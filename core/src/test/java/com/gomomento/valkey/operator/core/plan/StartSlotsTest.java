@@ -164,6 +164,21 @@ class StartSlotsTest {
     }
 
     @Test
+    void aReplicaKeepsASlotThatItsPrimaryHadWonBeforeTheSourceSavedThat() {
+        SlotSet won = third.slots.plus(SlotSet.of(0));
+        world.kill(scene.nodes);
+        world.read(primary, Reading.State.COMPLETE, new OpenSlot(0, true, third.id));
+        world.reread(third, files -> files.stoodAt(Role.PRIMARY, 9, won));
+        world.note(third, Role.PRIMARY, 9, won);
+        world.skip(third);
+        world.reread(scene.node(2, 1), files -> files.stoodAt(Role.REPLICA, 9, won));
+
+        assertThat(starts(world.step()))
+                .extracting(start -> start.position().slots())
+                .containsExactly(primary.slots.minus(won), second.slots, won);
+    }
+
+    @Test
     void aPrimarysVolumeKeepsASlotThatAReplicaWithANewerEpochStillNames() {
         SceneNode behind = scene.node(2, 1);
         world.kill(scene.nodes);

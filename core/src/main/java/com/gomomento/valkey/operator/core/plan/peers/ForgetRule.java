@@ -111,6 +111,9 @@ public final class ForgetRule implements Rule.Repair {
     }
 
     private static boolean dead(NodeId id, List<MemberBelief> lines, Situation situation) {
+        if (isComingBack(id, situation)) {
+            return false;
+        }
         Member member = situation.lostById().get(id);
         // A missing link proves nothing, because a node that was just introduced has none yet.
         boolean unreachable = lines.stream().allMatch(line -> line.health() != MemberBelief.Health.OK);
@@ -120,6 +123,14 @@ public final class ForgetRule implements Rule.Repair {
             return gone && !maybeFollowed && (unreachable || situation.deaths().seenToEnd(member));
         }
         return unreachable && lines.stream().noneMatch(line -> mayBeOurs(line, situation));
+    }
+
+    /** True if a pod starts from a volume with this node id, as the end of an unfinished move does. */
+    private static boolean isComingBack(NodeId id, Situation situation) {
+        return situation.members().values().stream()
+                .filter(member -> !member.lost())
+                .flatMap(member -> member.start().stream())
+                .anyMatch(start -> start.position().id().equals(id));
     }
 
     /** True if a pod whose node id is unknown may be the node in this line. */

@@ -81,7 +81,6 @@ public final class SkippedPrimaryRule implements Rule.Repair {
      * a cut is given up, or a standalone primary gets a new term.
      */
     private static boolean overtakes(Member owner, Situation situation, Draft draft) {
-
         return draft.actions().stream()
                 .anyMatch(action -> action instanceof ValkeyAction.BumpEpoch bump
                         && bump.node().equals(owner.name())

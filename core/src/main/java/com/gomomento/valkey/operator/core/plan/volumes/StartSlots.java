@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * keys each.
  *
  * <ol>
- *   <li>A slot stays with a live owner, also one of the volume's own shard. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica.
+ *   <li>A slot stays with a live owner, also one of the volume's own shard. Among volumes it goes to the higher config epoch, as it would among servers. But the files of a shard's last primary keep it against a replica, unless that replica's primary had it, too.
  *   <li>A slot that was open on either end is opened on both again, so that OpenSlotsRule finishes its move. So are those of {@link NotedMoves}.
  * </ol>
  */
@@ -52,6 +52,18 @@ final class StartSlots {
             return runs
                     || (lastPrimary && !candidate.led())
                     || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
+        }
+
+        Owner yieldingTo(Position primary) {
+            if (runs || position.epoch() >= primary.epoch()) {
+                return this;
+            }
+            Position rest = new Position(
+                    position.id(),
+                    position.role(),
+                    position.epoch(),
+                    position.slots().minus(primary.slots()));
+            return new Owner(shard, rest, false, lastPrimary, open);
         }
 
         boolean ownsOrImports(int slot) {
@@ -179,8 +191,9 @@ final class StartSlots {
                 .filter(owner ->
                         !owner.mergesWith(best) && owner.position().slots().intersects(best.slots()))
                 .toList();
-        List<Owner> rivals =
-                Stream.of(others, merging, successors).flatMap(List::stream).toList();
+        List<Owner> rivals = Stream.of(withoutLosses(others, shard), merging, successors)
+                .flatMap(List::stream)
+                .toList();
         SlotSet claimed = union(rivals.stream());
         SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
         List<OpenSlot> marks = marks(best, others, merging).stream()
@@ -220,6 +233,19 @@ final class StartSlots {
                 open,
                 claimed.minus(slots),
                 fill.filter(work -> work.closes(shard)).isPresent()));
+    }
+
+    /** Takes from the other shards the slots that this shard's last primary has won. Otherwise each side could leave them to the other. */
+    private List<Owner> withoutLosses(List<Owner> others, ShardId shard) {
+        return owners.stream()
+                .filter(own -> own.shard().equals(shard)
+                        && !own.runs()
+                        && own.position().role() == Role.PRIMARY)
+                .findFirst()
+                .map(own -> others.stream()
+                        .map(other -> other.yieldingTo(own.position()))
+                        .toList())
+                .orElse(others);
     }
 
     /** Returns the volume's slots. A new replica may have the data before it learns the slots, so the shard's other volumes then supply them. */

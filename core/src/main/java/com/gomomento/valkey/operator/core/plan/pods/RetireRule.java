@@ -162,7 +162,7 @@ public final class RetireRule implements Rule.Repair {
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {
         for (Seat seat : shard.seats()) {
             for (Member old : seat.replaced()) {
-                Member successor = Removal.keeper(seat);
+                Member successor = successor(old, seat, situation);
                 Optional<String> obstacle =
                         obstacle(shard, old, successor, situation).or(() -> Removal.obstacle(old, situation));
                 draft.because(Reason.Kind.PROGRESS, "pod " + successor.name() + " replaces " + old.name(), obstacle);
@@ -176,6 +176,13 @@ public final class RetireRule implements Rule.Repair {
                 }
             }
         }
+    }
+
+    /** Two operators can put three members on a seat. If the one that stays can't start, the third yields to the second, which makes room. */
+    private static Member successor(Member old, Seat seat, Situation situation) {
+        Member keeper = Removal.keeper(seat);
+        Member second = seat.replaced().getFirst();
+        return situation.blocked(keeper) && !second.is(old) && !second.outlivesPod() ? second : keeper;
     }
 
     /**

@@ -5,10 +5,12 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.starts;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.util.List;
@@ -83,6 +85,18 @@ class LostNodesFilesTest {
 
         scene.shards = 2;
         assertThat(note(world.step())).contains("");
+    }
+
+    @Test
+    void aGiverTakesBackTheSlotsThatAStartedTakerOnlyImports() {
+        world.kill(scene.nodes);
+        world.readWithoutNodes(taker);
+        world.away(giver);
+        world.pods.load(VolumeScene.created(world.stepAfter(16)));
+        world.read(giver, Reading.State.COMPLETE);
+        world.reread(giver, files -> files.stoodAt(Role.PRIMARY, giver.epoch, giver.slots.minus(moved)));
+
+        assertThat(open(starts(world.step()).getLast(), true)).isEqualTo(moved);
     }
 
     /** Returns what a plan writes into the giver's note. */

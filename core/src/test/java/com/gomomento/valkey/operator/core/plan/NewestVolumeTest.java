@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
 import java.util.List;
@@ -392,5 +393,44 @@ class NewestVolumeTest {
         world.readWithoutNodes(replica);
 
         assertThat(startedVolumes(world.step())).containsExactly(volumeOf(replica));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+    # The replica's file has new slots, its epoch was noted, it wrote so many seconds later; the primary's volume starts.
+    true,  false, 1, true
+    true,  false, 2, false
+    false, false, 0, true
+    false, false, 1, false
+    true,  true,  0, true
+    true,  true,  1, false
+    """)
+    void aPrimaryWithoutItsNodesFileMayHaveHadTheEpochThatItsReplicaNames(
+            boolean gained, boolean noted, int later, boolean starts) {
+        SlotSet slots = primary.slots.plus(scene.node(1, 0).slots.first(gained ? 10 : 0));
+        world.kill(scene.nodes);
+        List.of(primary, scene.node(1, 0)).forEach(world::readWithoutNodes);
+        world.reread(replica, files -> files.stoodAt(Role.REPLICA, 9, slots));
+        world.reread(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(1L - later));
+        world.note(replica, Role.REPLICA, noted ? 9 : primary.epoch, primary.slots);
+
+        Start start = VolumeScene.starts(world.step()).getFirst();
+
+        assertThat(start.volume()).isEqualTo(VolumeScene.volumeOf(starts ? primary : replica));
+        assertThat(start.position().slots()).isEqualTo(slots);
+    }
+
+    @Test
+    void aPrimaryWithoutItsNodesFileYieldsToTheReplicaOfALaterPrimary() {
+        SceneNode later = scene.add(0, 2).joinedUnder(primary);
+        world.giveVolume(later);
+        world.kill(scene.nodes);
+        world.readWithoutNodes(primary);
+        world.reread(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(9));
+        world.reread(replica, files -> files.stoodAt(Role.REPLICA, 9, primary.slots));
+        world.reread(later, files -> files.stoodAt(Role.PRIMARY, 9, primary.slots));
+        world.skip(later);
+
+        assertThat(VolumeScene.startedVolumes(world.step())).startsWith(VolumeScene.volumeOf(replica));
     }
 }

@@ -278,6 +278,17 @@ class StartSlotsTest {
                 .contains("from volume " + volumeOf(primary) + " once the ConfigMap and the Secrets exist");
     }
 
+    @Test
+    void aReplicasNoteKeepsNoSlotThatItsPrimaryHadGivenAway() {
+        SlotSet kept = third.slots.first(100);
+        world.kill(scene.nodes);
+        world.read(third, Reading.State.COMPLETE, 9);
+        world.reread(third, files -> files.stoodAt(Role.PRIMARY, third.epoch, kept));
+        List.of(primary, replica, scene.node(2, 1)).forEach(world::readWithoutNodes);
+
+        assertThat(starts(world.step()).getLast().position().slots()).isEqualTo(kept);
+    }
+
     private Start start() {
         return starts(world.step()).getFirst();
     }

@@ -158,4 +158,14 @@ class StrayVolumesTest {
         assertThat(VolumeNotes.position(world.volume(primary)).orElseThrow().slots())
                 .isEqualTo(left);
     }
+
+    @Test
+    void aVolumeTakesNoSlotThatThePromotedStrayOfItsShardGivesAway() {
+        replica.succeeds(scene.node(2, 0), scene.nextEpoch());
+        scene.node(2, 1).follows = Optional.empty();
+        Plans.open(scene.node(1, 0), new OpenSlot(16383, false, replica.id));
+        world.kill(List.of(primary));
+
+        assertThat(starts(world.stepAfter(16)).getFirst().position().slots()).isEqualTo(primary.slots);
+    }
 }

@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  */
 final class StartSlots {
 
+    private static final Position UNKNOWN = new Position(Start.PLACEHOLDER, Role.REPLICA, 0, SlotSet.EMPTY);
+
     /**
      * The slots that one shard claims.
      *
@@ -45,24 +47,39 @@ final class StartSlots {
      */
     private record Owner(ShardId shard, Position position, boolean runs, boolean lastPrimary, List<OpenSlot> open) {
 
-        boolean outranks(CandidateVolume candidate) {
-            // A replica may know its primary's new epoch, and not yet that slots have left it. A primary's files know
-            // better, but its notes may be older than the last move.
-            boolean knowsBetter = candidate.led() && candidate.nodes().isPresent();
-            return runs
-                    || (lastPrimary && !candidate.led())
-                    || (position.epoch() > candidate.epoch() && (position.role() == Role.PRIMARY || !knowsBetter));
+        static Owner of(CandidateVolume volume) {
+            return new Owner(
+                    volume.volume().shard(),
+                    volume.position().orElse(UNKNOWN),
+                    false,
+                    volume.isOfPrimary() && volume.nodes().isPresent(),
+                    volume.openSlots());
         }
 
-        Owner yieldingTo(Position primary) {
-            if (runs || position.epoch() >= primary.epoch()) {
+        /** True if this one gets the slots that both claim. It is never true both ways round, unless both run. */
+        boolean outranks(Owner other) {
+            if (runs || other.runs) {
+                return runs;
+            }
+            return knowsBetterThan(other)
+                    || (position.epoch() > other.position.epoch() && !other.knowsBetterThan(this));
+        }
+
+        /** A replica may know its primary's new epoch, and not yet that slots have left it. A primary's notes may be older than the last move. */
+        private boolean knowsBetterThan(Owner other) {
+            return lastPrimary && other.position.role() != Role.PRIMARY;
+        }
+
+        /** Returns what is left of this claim beside another. */
+        Owner beside(Owner other) {
+            if (outranks(other)) {
                 return this;
             }
             Position rest = new Position(
                     position.id(),
                     position.role(),
                     position.epoch(),
-                    position.slots().minus(primary.slots()));
+                    position.slots().minus(other.position.slots()));
             return new Owner(shard, rest, false, lastPrimary, open);
         }
 
@@ -83,7 +100,7 @@ final class StartSlots {
             return !stray.led()
                     && stray.nodes().isPresent()
                     && !stray.slots().isEmpty()
-                    && outranks(stray)
+                    && outranks(of(stray))
                     && position.slots().containsAll(stray.slots());
         }
     }
@@ -91,6 +108,7 @@ final class StartSlots {
     private final boolean standalone;
     private final Optional<Fill> fill;
     private final List<Owner> owners = new ArrayList<>();
+    private final Map<ShardId, Owner> claims = new TreeMap<>();
     private final List<Owner> secondPrimaries = new ArrayList<>();
     private final Map<NodeId, ShardId> shards = new HashMap<>();
     private final Map<ShardId, NodeId> leads = new HashMap<>();
@@ -110,14 +128,19 @@ final class StartSlots {
             Optional<Start> begun = outage.starting().flatMap(Member::start);
             noted.put(outage.shard(), NotedMoves.leaving(outage, outages));
             outage.lastPosition()
-                    .ifPresent(position -> owners.add(new Owner(
+                    .ifPresent(position -> claims.put(
                             outage.shard(),
-                            position,
-                            begun.isPresent(),
-                            outage.nodesOfPrimary().map(Reading.Nodes::position).equals(Optional.of(position)),
-                            begun.map(Start::openSlots)
-                                    .or(() -> outage.best().map(CandidateVolume::openSlots))
-                                    .orElse(List.of()))));
+                            new Owner(
+                                    outage.shard(),
+                                    position,
+                                    begun.isPresent(),
+                                    outage.own().stream()
+                                            .map(Owner::of)
+                                            .anyMatch(one -> one.lastPrimary()
+                                                    && one.position().equals(position)),
+                                    begun.map(Start::openSlots)
+                                            .or(() -> outage.best().map(CandidateVolume::openSlots))
+                                            .orElse(List.of()))));
             begun.map(Start::position)
                     .or(() -> outage.best().flatMap(CandidateVolume::position))
                     .ifPresent(lead -> leads.put(outage.shard(), lead.id()));
@@ -132,6 +155,7 @@ final class StartSlots {
                         candidate.nodes().map(Reading.Nodes::currentEpoch).orElse(candidate.epoch()));
             }
         }
+        owners.addAll(claims.values());
         leads.forEach((shard, id) -> shards.put(id, shard));
         epochBase = highest;
     }
@@ -191,22 +215,27 @@ final class StartSlots {
                 .filter(owner ->
                         !owner.mergesWith(best) && owner.position().slots().intersects(best.slots()))
                 .toList();
-        List<Owner> rivals = Stream.of(withoutLosses(others, shard), merging, successors)
-                .flatMap(List::stream)
-                .toList();
-        SlotSet claimed = union(rivals.stream());
-        SlotSet lostToOthers = union(rivals.stream().filter(owner -> owner.outranks(best)));
+        // Both ends of a move compare the same two claims, so they never leave a slot to each other.
+        Owner own = claims.getOrDefault(shard, Owner.of(best));
+        SlotSet ofOthers = union(Stream.concat(
+                others.stream().map(other -> other.beside(own)),
+                Stream.concat(merging.stream(), successors.stream()).map(mate -> mate.beside(Owner.of(best)))));
         List<OpenSlot> marks = marks(best, others, merging).stream()
                 .filter(mark -> successors.stream().noneMatch(owner -> owner.ownsOrImports(mark.slot())))
                 .toList();
         // The source has given these slots up, and the target had not yet saved that it owns them.
+        // If the target has started without them, the source takes them back and finishes the move.
         SlotSet arrived = SlotSet.union(marks.stream()
-                        .filter(open -> !open.outgoing())
+                        .filter(open -> !open.outgoing()
+                                || others.stream()
+                                        .anyMatch(target -> target.runs() && target.ownsOrImports(open.slot())))
                         .map(open -> SlotSet.of(open.slot()))
                         .toList())
-                .minus(claimed);
+                .minus(ofOthers)
+                .minus(union(Stream.concat(
+                        livePrimaries.getOrDefault(shard, List.of()).stream(), secondPrimaries.stream())));
         SlotSet slots =
-                standalone ? SlotSet.ALL : slotsOf(best).minus(lostToOthers).plus(arrived);
+                standalone ? SlotSet.ALL : slotsOf(best, own).minus(ofOthers).plus(arrived);
         List<OpenSlot> open = marks.stream()
                 .filter(mark -> mark.outgoing() == slots.contains(mark.slot()))
                 .toList();
@@ -231,27 +260,23 @@ final class StartSlots {
                 new Position(id, Role.PRIMARY, epoch(shard), slots),
                 currentEpoch,
                 open,
-                claimed.minus(slots),
+                ofOthers.minus(slots),
                 fill.filter(work -> work.closes(shard)).isPresent()));
     }
 
-    /** Takes from the other shards the slots that this shard's last primary has won. Otherwise each side could leave them to the other. */
-    private List<Owner> withoutLosses(List<Owner> others, ShardId shard) {
-        return owners.stream()
-                .filter(own -> own.shard().equals(shard)
-                        && !own.runs()
-                        && own.position().role() == Role.PRIMARY)
-                .findFirst()
-                .map(own -> others.stream()
-                        .map(other -> other.yieldingTo(own.position()))
-                        .toList())
-                .orElse(others);
-    }
-
-    /** Returns the volume's slots. A new replica may have the data before it learns the slots, so the shard's other volumes then supply them. */
-    private SlotSet slotsOf(CandidateVolume best) {
-        if (best.led() || !best.slots().isEmpty()) {
-            return best.slots();
+    /**
+     * Returns the volume's slots. The shard's other volumes supply them in three cases: a primary's note is older than its replica's position,
+     * a replica has not heard that slots have left, or a new replica has the data before it learns the slots.
+     */
+    private SlotSet slotsOf(CandidateVolume best, Owner own) {
+        Position last = own.position();
+        if (best.led()) {
+            return best.nodes().isEmpty() && last.role() == Role.REPLICA ? last.slots() : best.slots();
+        }
+        if (!best.slots().isEmpty()) {
+            return own.lastPrimary() && last.epoch() == best.epoch()
+                    ? best.slots().and(last.slots())
+                    : best.slots();
         }
         return union(owners.stream()
                 .filter(owner -> owner.shard().equals(best.volume().shard())));

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -24,9 +25,13 @@ import java.util.stream.Stream;
  *       the volume as superseded.
  * </ol>
  *
- * <p>It also finds the superseded volume of a primary, if the only other choice is that of its own replica.
+ * <p>It also finds the superseded volume of a primary, if the only other choice is that of its own replica. And it finds a primary's volume
+ * without {@code nodes.conf}, whose note has a lower epoch than the file of its own replica.
  */
 final class UnseenPromotions {
+
+    /** How much later than its primary a replica may write the same command. A reading's time has whole seconds. */
+    private static final Duration LAG = Duration.ofSeconds(1);
 
     private UnseenPromotions() {}
 
@@ -40,8 +45,10 @@ final class UnseenPromotions {
         }
         return candidates.stream()
                 .filter(other -> other.isComplete() && !skipped.has(other.volume()))
-                .filter(other ->
-                        hasOutvoted(other, best) || hasLed(other, best) || seemsPromoted(other, best, situation))
+                .filter(other -> hasOutvoted(other, best)
+                        || hasLed(other, best)
+                        || hasLedUnderANewEpoch(other, best, candidates)
+                        || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);
     }
@@ -83,6 +90,32 @@ final class UnseenPromotions {
                 && other.slots().equals(best.slots())
                 && other.epoch() >= best.epoch()
                 && writtenAt(other).isAfter(writtenAt(best));
+    }
+
+    /**
+     * True if the higher epoch of the replica {@code best} is that of {@code other}, whose note is behind. The target of a move raises its epoch.
+     * A replica writes a moment after its primary, but so does that of a successor. So later writes are tolerated only if the slots show a move.
+     */
+    private static boolean hasLedUnderANewEpoch(
+            CandidateVolume other, CandidateVolume best, List<CandidateVolume> candidates) {
+        if (!other.isOfPrimary() || other.nodes().isPresent() || best.led()) {
+            return false;
+        }
+        boolean gainedUnseen = best.slots().containsAll(other.slots())
+                && !best.slots().equals(other.slots())
+                && VolumeNotes.position(best.volume())
+                        .filter(noted -> noted.epoch() <= other.epoch())
+                        .isPresent();
+        return !writtenAt(best).isAfter(writtenAt(other).plus(gainedUnseen ? LAG : Duration.ZERO))
+                && candidates.stream().noneMatch(third -> mayHaveSucceeded(third, other));
+    }
+
+    private static boolean mayHaveSucceeded(CandidateVolume third, CandidateVolume primary) {
+        return third.led()
+                ? third.epoch() > primary.epoch()
+                : third.isComplete()
+                        && third.nodes().isEmpty()
+                        && writtenAt(third).isAfter(writtenAt(primary));
     }
 
     /** True if the operator has known a primary's volume only as that of a replica. */

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,27 @@ class DeniedWritesIT {
             scenario.bench().machines().thawKubelet(node);
         }
         scenario.check(pair).replaced(lost, LIMIT);
+        canaries.assertAll();
+    }
+
+    @Test
+    void noSlotMovesUntilItsMoveIsNotedOnTheClaim(Scenario scenario, @TempDir Path folder) throws IOException {
+        Map<String, Object> spec = new HashMap<>(Manifests.cluster(scenario.plainConfig(), 1, 0));
+        spec.put("storage", Map.of("size", "1Gi"));
+        ValkeyClusterHandle stored = scenario.handle("stored").create(spec);
+        scenario.check(stored).settled(LIMIT);
+        Canaries canaries = stored.writeCanaries();
+        Pod source = stored.member(0, true);
+        String notesAMove = "'valkey.gomomento.com/leaving' in object.metadata.annotations";
+
+        try (Denial _ = Denial.of("persistentvolumeclaims", notesAMove, scenario, folder)) {
+            stored.patch(Map.of("shards", 2));
+            stored.awaitMessage("the test denies it", LIMIT);
+            Patience.pause(Duration.ofSeconds(3));
+            assertThat(stored.view(source).owners()).hasSize(1);
+        }
+
+        scenario.check(stored).settled(LIMIT);
         canaries.assertAll();
     }
 }

@@ -154,6 +154,7 @@ public final class Execution {
         List<ValkeyAction> all = batches.stream().flatMap(List::stream).toList();
         List<ValkeyAction> late = new ArrayList<>(finalCheck.lateClaims(all, freshPods::areStillPending));
         refuseMovesToDoubtfulPods(all);
+        late.addAll(new UnnotedMoves(observation, results).among(all));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
         for (List<ValkeyAction> batch : batches) {

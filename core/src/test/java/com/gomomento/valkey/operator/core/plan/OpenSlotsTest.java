@@ -359,6 +359,18 @@ class OpenSlotsTest {
         isMove(only(scene.plan(), ValkeyAction.MoveSlots.class), source, target, two);
     }
 
+    @Test
+    void aTargetKeepsItsSlotsOpenWhileTheirOwnerIsSilent() {
+        Scene bare = Scene.active(3, 0);
+        SceneNode leaving = bare.addEmptyShard(3);
+        open(leaving, bare.node(0, 0).frozen().id, false);
+
+        Plan plan = bare.plan();
+
+        assertThat(actions(plan, ValkeyAction.CloseSlots.class)).isEmpty();
+        assertThat(plan.actions()).noneMatch(Plans.deletionOf(leaving));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aMoveStaysBetweenItsEndsWhenOneOfTheirShardsGetsASecondPrimary(int shard) {

@@ -129,7 +129,13 @@ public final class OpenSlotsRule implements Rule.Repair {
                 .flatMap(named -> primary(named, owner -> owner.slots().intersects(slots), situation));
         // Some of these slots may have another owner by now.
         SlotSet there = source.map(owner -> slots.and(owner.slots())).orElse(SlotSet.EMPTY);
-        SlotSet elsewhere = slots.minus(there);
+        // Only the open slots show that this server has keys of a silent owner.
+        SlotSet unheard = situation
+                .standing(peer)
+                .filter(Member::silent)
+                .map(_ -> situation.believedSlots(peer))
+                .orElse(SlotSet.EMPTY);
+        SlotSet elsewhere = slots.minus(there).minus(unheard);
         if (!there.isEmpty() && target.isPresent()) {
             move(source.orElseThrow(), target.get(), there, situation, draft);
         }

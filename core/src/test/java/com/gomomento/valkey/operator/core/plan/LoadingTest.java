@@ -37,4 +37,20 @@ class LoadingTest {
         scene.node(0, 1).loads = true;
         assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 2).name);
     }
+
+    @Test
+    void isWaitedForIfTheOtherReplicaFellBehindLongAgo() {
+        Scene scene = Scene.active(1, 2);
+        scene.node(0, 0).died("Error", 137, "");
+        SceneNode newer = scene.node(0, 1);
+        newer.loads = true;
+        scene.node(0, 2).linkUp = false;
+        scene.node(0, 2).downSeconds = 600;
+        assertThat(actions(scene.plan(), ValkeyAction.Failover.class)).isEmpty();
+
+        newer.loads = false;
+        newer.linkUp = false;
+        newer.offset = 1000;
+        assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(newer.name);
+    }
 }

@@ -148,7 +148,8 @@ public final class TakeoverRule implements Rule.Repair {
                                 + " has no primary and too few other primaries are reachable to elect one;"
                                 + " waiting until they answer or Kubernetes says that their pods are gone");
             }
-        } else if (betterMayReturn(shard, situation.missing().missedSince(primary), situation)) {
+        } else if (betterMayReturn(shard, situation.missing().missedSince(primary), situation)
+                || siblingLoadsNewerData(shard, best, situation)) {
             draft.because(
                     Reason.Kind.UNSERVED, withoutPrimary + "; waiting a moment for a replica that may have newer data");
             draft.wakeWhenNoticed();
@@ -275,7 +276,7 @@ public final class TakeoverRule implements Rule.Repair {
 
     /**
      * True if a silent sibling may still return. A sibling that loads does not count: it has begun to copy anew, so it has no
-     * more data than others, and may take minutes.
+     * more data than a replica that was in sync, and may take minutes.
      *
      * @param noticed since when the primary is known to be gone. Kubernetes may report that at once when a Kubernetes node is back in
      *     touch, long after its servers fell silent. Then they answer a moment later.
@@ -286,5 +287,18 @@ public final class TakeoverRule implements Rule.Repair {
                 .map(situation.missing()::silentSince)
                 .map(since -> since.isAfter(noticed) ? since : noticed)
                 .anyMatch(since -> since.plus(PATIENCE).isAfter(situation.now()));
+    }
+
+    /**
+     * True if the replica is stale, and a sibling loads a snapshot. From a file, it finishes that without the primary. False unless the primary
+     * has exited, because every replica of a silent primary grows stale.
+     */
+    private static boolean siblingLoadsNewerData(Shard shard, Member replica, Situation situation) {
+        return shard.members().stream().anyMatch(member -> member.silent() && member.loads())
+                && stale(replica, situation)
+                && replica.follows()
+                        .flatMap(situation::lost)
+                        .filter(Member::ended)
+                        .isPresent();
     }
 }

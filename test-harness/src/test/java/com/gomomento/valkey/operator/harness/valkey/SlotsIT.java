@@ -214,8 +214,14 @@ class SlotsIT extends RealServers {
         cluster.applied(claims.subList(0, 1));
         introduceWithAFunction(cluster, members.get(0));
 
+        ValkeyServer heir = members.get(1);
+        heir.call("CONFIG", "SET", "min-replicas-to-write", "1");
+
         cluster.applied(claims.subList(1, 2));
-        assertThat(members.get(1).call("FCALL", "answer", "0")).isEqualTo("42");
+        assertThat(heir.call("CONFIG", "GET", "min-replicas-to-write").toString())
+                .contains("1");
+        heir.call("CONFIG", "SET", "min-replicas-to-write", "0");
+        assertThat(heir.call("FCALL", "answer", "0")).isEqualTo("42");
     }
 
     private static void introduceWithAFunction(TestCluster cluster, ValkeyServer owner) {

@@ -27,6 +27,8 @@ record FunctionCopy(ValkeyCommands executor) {
     /** The size of a dump without functions: only its version and checksum. */
     private static final int EMPTY_DUMP_BYTES = 10;
 
+    private static final String MIN_REPLICAS = "min-replicas-to-write";
+
     /**
      * Copies the functions from any primary with slots, if the claiming node has none yet. So a lost shard comes back
      * without its data but with its functions. If the copy fails, the slots are claimed anyway, because nobody serves
@@ -73,8 +75,29 @@ record FunctionCopy(ValkeyCommands executor) {
     private void restore(Seen source, Seen target) throws NoAnswer, SlotMove.Stopped {
         String dump = SlotMove.text(ask(source, List.of("FUNCTION", "DUMP")));
         if (dump.length() > EMPTY_DUMP_BYTES) {
-            ask(target, List.of("FUNCTION", "RESTORE", dump, "REPLACE"));
+            writeWithoutReplicas(target, List.of("FUNCTION", "RESTORE", dump, "REPLACE"));
         }
+    }
+
+    /** The new primary of a lost shard has no replica yet. It has no slots either, so no client can write a key while the limit is lifted. */
+    private void writeWithoutReplicas(Seen target, List<String> write) throws NoAnswer, SlotMove.Stopped {
+        Reply reply = executor.ask(target, List.of(write), SlotKeys.BYTES).getFirst();
+        if (reply instanceof Reply.Refusal(String words) && words.startsWith("NOREPLICAS")) {
+            String least = SlotMove.text(
+                    items(ask(target, List.of("CONFIG", "GET", MIN_REPLICAS))).getLast());
+            // With 0, another operator has just lifted the limit, and sets it back.
+            if (!least.equals("0")) {
+                reply = executor.ask(
+                                target,
+                                List.of(
+                                        List.of("CONFIG", "SET", MIN_REPLICAS, "0"),
+                                        write,
+                                        List.of("CONFIG", "SET", MIN_REPLICAS, least)),
+                                SlotKeys.BYTES)
+                        .get(1);
+            }
+        }
+        accepted(target, reply);
     }
 
     /** A target with slots keeps its libraries, because its clients call them. It gets only the libraries that it lacks. */
@@ -122,7 +145,11 @@ record FunctionCopy(ValkeyCommands executor) {
 
     /** A missing ACL permission stops the move like any other refusal. The operator gives its user that permission within seconds. */
     private Reply ask(Seen server, List<String> command) throws NoAnswer, SlotMove.Stopped {
-        Reply reply = executor.ask(server, List.of(command), SlotKeys.BYTES).getFirst();
+        return accepted(
+                server, executor.ask(server, List.of(command), SlotKeys.BYTES).getFirst());
+    }
+
+    private static Reply accepted(Seen server, Reply reply) throws SlotMove.Stopped {
         if (reply instanceof Reply.Refusal(String words)) {
             throw new SlotMove.Stopped(server.target().name() + " answered: " + words);
         }

@@ -342,6 +342,19 @@ class RejoinTest {
         assertThat(only(VolumeAction.DeleteReader.class, plan)).hasSize(2);
     }
 
+    @Test
+    void aNodeIdIsNotForgottenWhileAPodStartsWithIt() {
+        SceneNode started = world.pods.load(memberOnVolume());
+        started.loads = true;
+        scene.node(1, 0).delusions.put(started.id, Optional.of(Plans.primaryLine(started.id, SlotSet.EMPTY, true)));
+        assertThat(only(ValkeyAction.Forget.class, world.step()))
+                .noneMatch(forget -> forget.forgotten().equals(started.id));
+
+        started.died("Error", 137, "");
+        assertThat(only(ValkeyAction.Forget.class, world.step()))
+                .anyMatch(forget -> forget.forgotten().equals(started.id));
+    }
+
     /** Ends all servers of the first shard, and returns the member that is to start on its primary's volume. */
     private KubernetesAction.CreateMember memberOnVolume() {
         world.kill(List.of(primary, replica));

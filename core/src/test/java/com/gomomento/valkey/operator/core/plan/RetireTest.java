@@ -352,4 +352,23 @@ class RetireTest {
                         .minAvailable())
                 .isEqualTo(10);
     }
+
+    @Test
+    void theThirdOnASeatYieldsToTheSecondIfTheirSuccessorCannotStart() {
+        Scene scene = Scene.active(1, 1);
+        SceneNode second = scene.node(0, 1);
+        SceneNode third = scene.add(0, 1).joinedUnder(scene.node(0, 0));
+        Plans.outdate(scene, second);
+        Plans.outdate(scene, third);
+        SceneNode keeper = scene.add(0, 1);
+        keeper.noted = false;
+        keeper.phase = PodView.Phase.PENDING;
+        assertThat(deleted(scene)).isEmpty();
+
+        keeper.blocked(new PodView.Unschedulable("0/3 nodes are available: 3 Insufficient memory"));
+        assertThat(deleted(scene)).containsExactly(third.name);
+
+        scene.nodes.remove(third);
+        assertThat(deleted(scene)).isEmpty();
+    }
 }

@@ -257,6 +257,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     }
 
     @Override
+    public boolean refreshInputs(ClusterDeclaration cluster) {
+        return snapshots.refreshInputs(cluster);
+    }
+
+    @Override
     public ActionResult write(ClusterDeclaration owner, SecretWrite write) {
         return new InternalSecretWriter(writer, mirror).write(owner, write);
     }

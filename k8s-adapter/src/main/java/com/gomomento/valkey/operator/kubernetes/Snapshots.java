@@ -93,6 +93,11 @@ record Snapshots(
 
     /** See {@link KubernetesPort#refresh}. */
     boolean refresh(ClusterDeclaration cluster) {
+        return refreshInputs(cluster) && copies.read(cluster, backups.areListed());
+    }
+
+    /** See {@link KubernetesPort#refreshInputs}. */
+    boolean refreshInputs(ClusterDeclaration cluster) {
         ClusterKey key = cluster.key();
         Catalog catalog = mirror.catalog();
         Set<References.Reference> references = References.of(cluster, catalog);
@@ -106,7 +111,6 @@ record Snapshots(
                 && (!Restrictions.needLabels(cluster, catalog)
                         || namespaces.read(key.namespace()) instanceof Decoded.Usable)
                 && secrets.reread(key)
-                && copies.read(cluster, backups.areListed())
                 && ClusterObserver.reads(ResourceKind.SECRET, key).stream()
                         .allMatch(own -> writer.fetch(ResourceKind.SECRET, own).conclusive());
     }

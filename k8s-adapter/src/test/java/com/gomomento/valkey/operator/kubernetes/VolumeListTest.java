@@ -170,6 +170,33 @@ class VolumeListTest {
         assertThat(port.refresh(present("orders").declaration())).isTrue();
     }
 
+    @Test
+    void theInputsAreConfirmedAfterTheRightOnBackupsWasWithdrawn() throws Exception {
+        cluster("orders", REFILLS);
+        start();
+        ClusterDeclaration cluster = present("orders").declaration();
+        forbidden = "valkeybackups";
+
+        assertThat(port.refresh(cluster)).isFalse();
+        assertThat(port.refreshInputs(cluster)).isTrue();
+    }
+
+    @Test
+    void aSecretThatMayNotBeReadHidesNoClaim() throws Exception {
+        forbidden = "certificate";
+        cluster("orders", STORAGE + ", \"tls\": {\"secretRef\": \"certificate\"}");
+        claim("mine", "orders", "0", "");
+        start();
+
+        assertThat(present("orders").view().volumes().volumes()).containsOnlyKeys("mine");
+        assertThat(present("orders")
+                        .catalog()
+                        .tenant()
+                        .unreadSecret("certificate")
+                        .orElseThrow())
+                .startsWith("Secret certificate could not be read: ");
+    }
+
     private void backup(String name) {
         put(
                 "valkeybackups",

@@ -64,13 +64,21 @@ public interface KubernetesPort {
     }
 
     /**
-     * Reads the cluster, everything that it refers to and its own Secrets from the API server, so that {@link #observe} shows them as they are. This
-     * is called before users or certificates are changed, because a stale cache could let a revoked password in again.
+     * Reads the cluster, everything that it refers to and its own Secrets from the API server, and also its volumes and backups, so that
+     * {@link #observe} shows them as they are. This is called before data is called lost, and before a mover starts.
      *
      * @return false if something could not be read
      */
     default boolean refresh(ClusterDeclaration cluster) {
         return true;
+    }
+
+    /**
+     * Like {@link #refresh}, but it may leave out the volumes and backups. This is called before users or certificates are changed, because a
+     * stale cache could let a revoked password in again.
+     */
+    default boolean refreshInputs(ClusterDeclaration cluster) {
+        return refresh(cluster);
     }
 
     /** Writes one of the cluster's own Secrets. An adapter that does not override this has neither TLS nor new internal passwords. */

@@ -171,8 +171,8 @@ public final class KindCache<T> {
         return whyUnread(api, name).isEmpty();
     }
 
-    /** As {@link #reread}, but returns the reason for a failure. */
-    public Optional<String> whyUnread(ApiServer api, ObjectName name) {
+    /** As {@link #reread}, but returns the answer if it is a failure. */
+    public Optional<Answer> whyUnread(ApiServer api, ObjectName name) {
         Optional<String> known = get(name).map(Cached::uid);
         Answer answer = api.get(kind.path(name), limits);
         if (answer.successful()) {
@@ -180,7 +180,7 @@ public final class KindCache<T> {
         } else if (answer.notFound()) {
             known.ifPresent(uid -> knownGone(name, uid, System.nanoTime()));
         } else {
-            return Optional.of(answer.words());
+            return Optional.of(answer);
         }
         return Optional.empty();
     }

@@ -54,8 +54,8 @@ public record UncachedLists(ApiServer api, Mirror mirror) {
                     }
                 }
             });
-            // A ValkeyBackup without room is ignored. Waiting for it would stop new certificates, repairs, and the
-            // retention that makes room.
+            // A ValkeyBackup without room is ignored. Waiting for it would stop repairs, and the retention that makes
+            // room.
             return leftOut.isEmpty() || cache.kind() == ResourceKind.BACKUP;
         } catch (WatchFailure e) {
             return false;

@@ -104,20 +104,20 @@ final class NamedSecret implements AutoCloseable {
                 .start(new KindWatch<>(api, cache, _ -> wake(), _ -> false, journal, clock, timeouts)));
     }
 
-    /** Reads the Secret from the API server. Returns the reason if it doesn't say how the Secret is. */
-    Optional<String> reread(ApiServer api) {
+    /** Reads the Secret from the API server. Returns its answer if that doesn't say how the Secret is. */
+    Optional<Answer> reread(ApiServer api) {
         Optional<String> version = cache.get(key.name()).map(Cached::resourceVersion);
         if (known && !crowdedOut && version.isPresent()) {
             // This is asked often, and the keys that nobody needs may have a megabyte.
             Answer answer = api.metadata(key.kind().path(key.name()), cache.limits());
             if (!(answer instanceof Answer.Reply)) {
-                return Optional.of(answer.words());
+                return Optional.of(answer);
             }
             if (answer.successful() && version.get().equals(answer.body().resourceVersion())) {
                 return Optional.empty();
             }
         }
-        Optional<String> failure = cache.whyUnread(api, key.name());
+        Optional<Answer> failure = cache.whyUnread(api, key.name());
         if (failure.isEmpty()) {
             known = true;
         }

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.kubernetes.WakeListener;
 import com.gomomento.valkey.operator.kubernetes.cache.Budgets;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.HeapSize;
@@ -92,9 +93,16 @@ public final class ReferencedSecrets implements AutoCloseable {
                 case Decoded.Unusable<NamedSecret>(String sentence) -> unread.put(name, sentence);
                 case Decoded.Usable<NamedSecret>(NamedSecret secret) -> {
                     needed.add(secret);
-                    Optional<String> failure = secret.known() ? Optional.empty() : secret.reread(api);
+                    Optional<Answer> failure = secret.known() ? Optional.empty() : secret.reread(api);
                     if (failure.isPresent()) {
-                        return new Decoded.Unusable<>(key + " could not be read: " + failure.get());
+                        String sentence =
+                                key + " could not be read: " + failure.get().words();
+                        if (!failure.get().forbidden()) {
+                            return new Decoded.Unusable<>(sentence);
+                        }
+                        // A missing right lasts, so the status must say it, and repairs must go on.
+                        unread.put(name, sentence);
+                        continue;
                     }
                     Optional<Decoded<Catalog.Secret>> content = secret.content();
                     if (content.orElse(null) instanceof Decoded.Usable<Catalog.Secret>(Catalog.Secret data)) {
@@ -130,9 +138,11 @@ public final class ReferencedSecrets implements AutoCloseable {
         return keys;
     }
 
-    /** Reads the cluster's Secrets directly from the API server. Returns false if one could not be read. */
+    /** Reads the cluster's Secrets directly from the API server. Returns false if one that was read before can't be read now. */
     public boolean reread(ClusterKey cluster) {
-        return usedBy(cluster).stream().allMatch(secret -> secret.reread(api).isEmpty());
+        return usedBy(cluster).stream()
+                .filter(NamedSecret::known)
+                .allMatch(secret -> secret.reread(api).isEmpty());
     }
 
     public void forget(ClusterKey cluster) {

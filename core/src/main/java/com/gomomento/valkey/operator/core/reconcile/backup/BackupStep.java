@@ -41,7 +41,7 @@ public final class BackupStep {
             boolean waits = Optional.ofNullable(ledger.refusals().get(action.key()))
                     .filter(refusal -> refusal.retryAt().isAfter(context.now()))
                     .isPresent();
-            if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshInputs())) {
+            if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
                 continue;
             }
             ActionResult result = port.run(cluster, action);

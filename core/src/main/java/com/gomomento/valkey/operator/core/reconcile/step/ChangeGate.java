@@ -11,12 +11,14 @@ import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Answers whether the parts of a step that act outside of the plan may change a cluster. */
 public final class ChangeGate {
     private final KubernetesPort kubernetes;
     private final KubernetesPort.Present cluster;
     private Optional<Boolean> confirmed = Optional.empty();
+    private Optional<Boolean> confirmedWithCopies = Optional.empty();
 
     public ChangeGate(KubernetesPort kubernetes, KubernetesPort.Present cluster) {
         this.kubernetes = kubernetes;
@@ -34,12 +36,24 @@ public final class ChangeGate {
      */
     public boolean isOpenOnFreshInputs() {
         if (confirmed.isEmpty()) {
-            confirmed = Optional.of(isOpen(cluster.declaration())
-                    && kubernetes.refresh(cluster.declaration())
-                    && kubernetes.observe(cluster.declaration().key()) instanceof KubernetesPort.Present now
-                    && inputs(now).equals(inputs(cluster)));
+            confirmed = Optional.of(confirms(kubernetes::refreshInputs));
         }
         return confirmed.get();
+    }
+
+    /** Like {@link #isOpenOnFreshInputs}, and the API server also confirms the volumes and backups. */
+    public boolean isOpenOnFreshCopies() {
+        if (confirmedWithCopies.isEmpty()) {
+            confirmedWithCopies = Optional.of(confirms(kubernetes::refresh));
+        }
+        return confirmedWithCopies.get();
+    }
+
+    private boolean confirms(Predicate<ClusterDeclaration> refresh) {
+        return isOpen(cluster.declaration())
+                && refresh.test(cluster.declaration())
+                && kubernetes.observe(cluster.declaration().key()) instanceof KubernetesPort.Present now
+                && inputs(now).equals(inputs(cluster));
     }
 
     /** False if the cache may lack a volume or a backup that has the data which seems lost. */
@@ -48,7 +62,7 @@ public final class ChangeGate {
                         .allMatch(asked ->
                                 asked.storage().isEmpty() && asked.backup().isEmpty())
                 || !isOpen(cluster.declaration())
-                || isOpenOnFreshInputs();
+                || isOpenOnFreshCopies();
     }
 
     private static List<Object> inputs(KubernetesPort.Present cluster) {

@@ -149,21 +149,25 @@ public final class SimKubernetesPort implements KubernetesPort {
 
     @Override
     public boolean refresh(ClusterDeclaration cluster) {
+        return refreshInputs(cluster) && (!mirror.watches(Kind.CLAIM) || volumes.refresh());
+    }
+
+    @Override
+    public boolean refreshInputs(ClusterDeclaration cluster) {
         return Stream.concat(
-                                Stream.of(
-                                        ObjectKey.cluster(cluster.key()),
-                                        ObjectKey.catalog(Kind.CONFIG, cluster.configRef()),
-                                        ObjectKey.access(cluster.key())),
-                                References.secrets(cluster, mirror.catalog()).stream()
-                                        .map(name -> ObjectKey.catalog(Kind.SECRET, name)))
-                        .allMatch(key -> {
-                            Reply reply = client.get(key);
-                            if (reply instanceof Reply.Found(Stored object)) {
-                                mirror.of(key.kind()).written(object);
-                            }
-                            return reply instanceof Reply.Found || reply instanceof Reply.NotFound;
-                        })
-                && (!mirror.watches(Kind.CLAIM) || volumes.refresh());
+                        Stream.of(
+                                ObjectKey.cluster(cluster.key()),
+                                ObjectKey.catalog(Kind.CONFIG, cluster.configRef()),
+                                ObjectKey.access(cluster.key())),
+                        References.secrets(cluster, mirror.catalog()).stream()
+                                .map(name -> ObjectKey.catalog(Kind.SECRET, name)))
+                .allMatch(key -> {
+                    Reply reply = client.get(key);
+                    if (reply instanceof Reply.Found(Stored object)) {
+                        mirror.of(key.kind()).written(object);
+                    }
+                    return reply instanceof Reply.Found || reply instanceof Reply.NotFound;
+                });
     }
 
     @Override

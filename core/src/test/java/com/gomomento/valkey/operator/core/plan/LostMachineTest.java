@@ -376,4 +376,32 @@ class LostMachineTest {
         assertThat(actions(after(60, scene), KubernetesAction.DeletePod.class))
                 .noneMatch(deletion -> deletion.name().equals(lost.name));
     }
+
+    @Test
+    void aPrimaryThatOnlyLacksFullCoverageIsNotInAMinority() {
+        Scene scene = Scene.active(3, 1);
+        scene.directives.put("cluster-require-full-coverage", "yes");
+        scene.nodes.forEach(node -> node.clusterOk = false);
+        scene.node(0, 1).frozen();
+        scene.node(2, 0).died("Error", 137, "");
+        scene.node(2, 1).died("Error", 137, "");
+
+        assertThat(actions(scene.plan(), ValkeyAction.Forget.class))
+                .anyMatch(forget -> forget.forgotten().equals(scene.node(2, 0).id));
+    }
+
+    @Test
+    void aHungPrimaryIsGivenUpIfItsReplicaMustNotStandForElection() {
+        Scene scene = Scene.active(3, 1);
+        scene.directives.put("cluster-replica-no-failover", "yes");
+        SceneNode hung = scene.node(0, 0).hung();
+        assertThat(scene.plan().ledger().hungSince()).containsKey(hung.name);
+
+        hung.ready = false;
+        assertThat(only(after(60, scene), KubernetesAction.DeletePod.class).name())
+                .isEqualTo(hung.name);
+
+        hung.terminating = true;
+        assertThat(only(scene.plan(), ValkeyAction.Failover.class).node()).isEqualTo(scene.node(0, 1).name);
+    }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** More dies at once than the engine can mend by itself. */
 @ScenarioTest
@@ -60,10 +61,14 @@ class FailureIT {
     }
 
     /** Its kubelet ends it; a primary that lives to wake up is in the next scenario. */
-    @Test
-    void aPrimaryThatHangsForGood(Scenario scenario) throws IOException {
-        ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
+    @ParameterizedTest(name = "cluster-replica-no-failover {0}")
+    @ValueSource(strings = {"no", "yes"})
+    void aPrimaryThatHangsForGood(String noFailover, Scenario scenario) throws IOException {
+        String config = scenario.config(
+                "own", scenario.image(Scenario.SERVER_VERSION), Map.of("cluster-replica-no-failover", noFailover));
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 3, 1));
         CommonChecks checks = scenario.check(cluster);
+        checks.settled(HEALING);
         Canaries canaries = cluster.writeCanaries();
 
         Pod hanging = cluster.member(1, true);

@@ -3,7 +3,9 @@ package com.gomomento.valkey.operator.core.plan.rule;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.util.Optional;
 
 /**
@@ -27,7 +29,7 @@ public final class SmallerSide {
     /** True if a primary is in a minority, and has a replica that only its kubelet reaches. Tells users so. */
     private static boolean awaitsReplica(Situation situation, Draft draft) {
         Optional<Member> beyond = situation.shards().values().stream()
-                .flatMap(shard -> shard.owner().filter(owner -> !owner.serves()).stream()
+                .flatMap(shard -> shard.owner().filter(owner -> isInMinority(owner, situation)).stream()
                         .flatMap(owner -> shard.members().stream().filter(member -> isCutOffFrom(owner, member))))
                 .findFirst();
         beyond.ifPresent(member -> draft.because(
@@ -35,6 +37,12 @@ public final class SmallerSide {
                 "lost slots get a new primary once pod " + member.name()
                         + " answers, which runs and may have been elected; repair the network, or delete that pod"));
         return beyond.isPresent();
+    }
+
+    /** With {@code cluster-require-full-coverage}, a primary of the majority refuses clients, too, as long as any slot is lost. */
+    private static boolean isInMinority(Member primary, Situation situation) {
+        boolean needsAllSlots = new WriteConditions(situation.spec().resolved()).needAllSlots();
+        return !primary.serves() && !(needsAllSlots && Succession.reachesMajority(primary));
     }
 
     /** A pod on a lost Kubernetes node is still called Ready, but its kubelet is silent. {@link EpochLead} outranks it if it was elected. */

@@ -160,14 +160,23 @@ public final class UnreachablePrimary {
 
     /**
      * True if a primary's replicas have all lost it and reach no majority that could elect them, though at least one of them has
-     * recent data. False if the shard has an owner.
+     * recent data. A majority does not count if the user forbids elections. False if the shard has an owner.
      */
     public static boolean abandoned(Member member, Situation situation) {
         return isMissed(
                 member,
                 situation,
-                (replica, id) ->
-                        Guards.abandoned(replica.answer().orElseThrow(), id) && !Succession.reachesMajority(replica));
+                (replica, id) -> Guards.abandoned(replica.answer().orElseThrow(), id)
+                        && (!Succession.reachesMajority(replica) || waitsInVain(replica, id, situation)));
+    }
+
+    /** True if most primaries have agreed that a replica's primary has failed, but the user forbids its election. */
+    private static boolean waitsInVain(Member replica, NodeId primary, Situation situation) {
+        return ServerConfig.forbidsElections(situation.spec().resolved())
+                && replica.answer()
+                        .flatMap(answer -> answer.view().of(primary))
+                        .filter(line -> line.health() == MemberBelief.Health.FAILED)
+                        .isPresent();
     }
 
     private static boolean isMissed(Member member, Situation situation, BiPredicate<Member, NodeId> byReplica) {

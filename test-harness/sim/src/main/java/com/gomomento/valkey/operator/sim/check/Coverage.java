@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 
 /** S2: no command of an operator takes slots away from the clients of a cluster. */
@@ -48,8 +49,15 @@ public final class Coverage extends Invariant {
             }
             SlotSet now = truth().served(process.clusterUid());
             check(
-                    struck || now.containsAll(before),
+                    struck || revealsAGap(action, server) || now.containsAll(before),
                     action.key() + " took slots " + before.minus(now) + " out of service");
         });
+    }
+
+    /** With {@code cluster-require-full-coverage}, a server must stop once it learns that it knows no live owner of some slot. */
+    private boolean revealsAGap(ValkeyAction action, Server server) {
+        return action instanceof ValkeyAction.Forget forget
+                && "yes".equals(server.directives().get("cluster-require-full-coverage"))
+                && (!before.equals(SlotSet.ALL) || forget.forgotten().equals(Start.PLACEHOLDER));
     }
 }

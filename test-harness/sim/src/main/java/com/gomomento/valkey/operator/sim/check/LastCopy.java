@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
@@ -27,6 +29,7 @@ public final class LastCopy extends Invariant {
 
     private final Map<String, TreeMap<Long, Kept>> byCluster = new TreeMap<>();
     private final Map<String, Long> lastDeathMillis = new TreeMap<>();
+    private final Map<NodeId, Long> lastAwayMillis = new TreeMap<>();
 
     private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
 
@@ -62,6 +65,10 @@ public final class LastCopy extends Invariant {
                         truth().cluster(uid).map(RestoredOnce::isUnderWay).orElse(true));
         byCluster.forEach((uid, keys) -> {
             List<Roster.Instance> processes = truth().roster().existing(uid);
+            processes.stream()
+                    .filter(truth()::isIsolated)
+                    .forEach(away -> lastAwayMillis.put(
+                            away.server().id(), truth().timeline().nowMillis()));
             keys.replaceAll((name, kept) -> newestOwner(processes, (int) (name >>> 32))
                     .map(owner -> after(kept, name, owner, processes))
                     .orElse(kept));
@@ -84,8 +91,16 @@ public final class LastCopy extends Invariant {
         boolean outOfReach = has < kept.safe()
                 && processes.stream()
                         .filter(process -> process.server().keys().getOrDefault(name, 0L) >= kept.safe())
-                        .noneMatch(process -> truth().network().reaches(owner.server(), process.server()));
+                        .noneMatch(process -> truth().network().reaches(owner.server(), process.server())
+                                && !isBackTooLate(process, owner));
         return outOfReach ? new Kept(kept.acknowledged(), has) : kept;
+    }
+
+    /** True if a process was cut off until a moment ago, and the owner has started from a volume. No operator can have stopped that start. */
+    private boolean isBackTooLate(Roster.Instance process, Roster.Instance owner) {
+        return lastAwayMillis.getOrDefault(process.server().id(), Long.MIN_VALUE)
+                        > truth().timeline().nowMillis() - UNSEEN_MILLIS
+                && owner.server().report().view().knows(Start.PLACEHOLDER);
     }
 
     /** True if a primary is cut off with its Kubernetes node, and a replica outside may take over without the writes of the cut. */

@@ -42,6 +42,7 @@ public final class TakeoverEvidence extends Invariant {
                         primary.isPresent()
                                 && (server.inSyncWith(primary.get().server())
                                         || isReplica(primary.get())
+                                        || !server.report().self().primary().equals(Optional.of(failover.primary()))
                                         || primary.get().server().hasEnded()),
                         failover.node() + " is told to take over, but is not in sync with its primary");
             case TAKEOVER -> {

@@ -25,6 +25,8 @@ final class Configuration {
     private static final String COPY_DELAY = "repl-diskless-sync-delay";
     private static final String POLICY = "maxmemory-policy";
     static final String NODE_TIMEOUT = "cluster-node-timeout";
+    static final String NO_FAILOVER = "cluster-replica-no-failover";
+    static final String FULL_COVERAGE = "cluster-require-full-coverage";
     static final String MIN_REPLICAS = "min-replicas-to-write";
     static final String HOSTNAME = "cluster-announce-hostname";
 
@@ -41,6 +43,8 @@ final class Configuration {
             Map.entry(ServerConfig.ON_FAILED_COMMAND, Pattern.compile("ignore|panic|panic-on-replicas")),
             Map.entry("crash-log-enabled", Pattern.compile("yes|no")),
             Map.entry("use-exit-on-panic", Pattern.compile("yes|no")),
+            Map.entry(NO_FAILOVER, Pattern.compile("yes|no")),
+            Map.entry(FULL_COVERAGE, Pattern.compile("yes|no")),
             Map.entry("rdbcompression", Pattern.compile("yes|no")),
             Map.entry(ServerConfig.PING_PERIOD, Pattern.compile("\\d{1,9}")),
             Map.entry(COPY_DELAY, Pattern.compile("\\d{1,9}")),

@@ -170,7 +170,7 @@ final class Election {
         if (table.self.isPrimary() || known.isEmpty() || (!known.get().failed && !onRequest)) {
             return;
         }
-        if (!onRequest && dataTooOld()) {
+        if (!onRequest && (dataTooOld() || "yes".equals(server.directives().get(Configuration.NO_FAILOVER)))) {
             return;
         }
         long now = network.now();

@@ -1,7 +1,10 @@
 package com.gomomento.valkey.operator.sim.valkey;
 
+import com.gomomento.valkey.operator.core.model.SlotSet;
+
 /**
- * The {@code cluster_state} of one server: ok while it reaches a majority of the primaries with slots.
+ * The {@code cluster_state} of one server: ok while it reaches a majority of the primaries with slots. With
+ * {@code cluster-require-full-coverage}, each slot must also have an owner that has not failed.
  *
  * <p>A primary waits before it serves. After its start it waits 2 s. After it was in a minority it waits 0.5 to 5 s.
  * Meanwhile the others can tell it what it missed.
@@ -52,10 +55,21 @@ final class ServingState {
         if (!majority) {
             minorityAt = now;
         }
-        if (majority != ok) {
+        boolean able = majority && !lacksCoverage(table);
+        if (able != ok) {
             long rejoin = Math.clamp(server.nodeTimeoutMillis(), LEAST_REJOIN_MILLIS, MOST_REJOIN_MILLIS);
-            boolean early = majority && primary && now - minorityAt < rejoin;
-            ok = early ? ok : majority;
+            boolean early = able && primary && now - minorityAt < rejoin;
+            ok = early ? ok : able;
         }
+    }
+
+    private boolean lacksCoverage(Table table) {
+        return "yes".equals(server.directives().get(Configuration.FULL_COVERAGE))
+                && table.self.slots.size()
+                                + table.others().stream()
+                                        .filter(peer -> !peer.failed)
+                                        .mapToInt(peer -> peer.slots.size())
+                                        .sum()
+                        < SlotSet.ALL.size();
     }
 }

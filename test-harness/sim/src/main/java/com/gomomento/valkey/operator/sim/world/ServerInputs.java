@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param poison the mistake in the configuration
  * @param mebibytes memory of a server
  * @param evicts true if full servers evict keys
+ * @param switchedOn directives that have the value {@code yes}
  * @param sidecars what runs beside each server
  */
 record ServerInputs(
@@ -24,6 +26,7 @@ record ServerInputs(
         Poison poison,
         int mebibytes,
         boolean evicts,
+        List<String> switchedOn,
         List<Sidecar> sidecars,
         Optional<Exporter> exporter) {
 
@@ -33,8 +36,15 @@ record ServerInputs(
     /** Servers get this much at first, and never less: what they hold would not fit. */
     private static final int LEAST_MEBIBYTES = 256;
 
+    /** Worlds of lower seeds switch nothing on. So each kept seed stays the world that it was. */
+    private static final long FIRST_SEED_WITH_SWITCHES = 7_400_000;
+
+    /** Directives that change how servers fail. One world in so many switches each on. */
+    private static final Map<String, Integer> SWITCHES =
+            Map.of("cluster-replica-no-failover", 13, "cluster-require-full-coverage", 7);
+
     static final ServerInputs FIRST =
-            new ServerInputs(1, 1, Poison.NONE, LEAST_MEBIBYTES, false, List.of(), Optional.empty());
+            new ServerInputs(1, 1, Poison.NONE, LEAST_MEBIBYTES, false, List.of(), List.of(), Optional.empty());
 
     /** Mistakes in a configuration. */
     enum Poison {
@@ -46,29 +56,42 @@ record ServerInputs(
         VALUE
     }
 
+    static List<String> switchesOf(long seed) {
+        return SWITCHES.entrySet().stream()
+                .filter(every -> seed >= FIRST_SEED_WITH_SWITCHES && seed % every.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
     ServerInputs anotherAtStart() {
-        return new ServerInputs(atStart + 1, live, poison, mebibytes, evicts, sidecars, exporter);
+        return new ServerInputs(atStart + 1, live, poison, mebibytes, evicts, switchedOn, sidecars, exporter);
     }
 
     ServerInputs anotherLive() {
-        return new ServerInputs(atStart, live + 1, poison, mebibytes, evicts, sidecars, exporter);
+        return new ServerInputs(atStart, live + 1, poison, mebibytes, evicts, switchedOn, sidecars, exporter);
     }
 
     ServerInputs with(Poison other) {
-        return new ServerInputs(atStart, live, other, mebibytes, evicts, sidecars, exporter);
+        return new ServerInputs(atStart, live, other, mebibytes, evicts, switchedOn, sidecars, exporter);
     }
 
     /** Changes the size of the servers; {@code steps} is 0 or more. */
     ServerInputs withMemory(int steps) {
-        return new ServerInputs(atStart, live, poison, LEAST_MEBIBYTES + 128 * steps, evicts, sidecars, exporter);
+        return new ServerInputs(
+                atStart, live, poison, LEAST_MEBIBYTES + 128 * steps, evicts, switchedOn, sidecars, exporter);
     }
 
     ServerInputs evicting(boolean any) {
-        return new ServerInputs(atStart, live, poison, mebibytes, any, sidecars, exporter);
+        return new ServerInputs(atStart, live, poison, mebibytes, any, switchedOn, sidecars, exporter);
+    }
+
+    ServerInputs switchingOn(List<String> names) {
+        return new ServerInputs(atStart, live, poison, mebibytes, evicts, names, sidecars, exporter);
     }
 
     ServerInputs withSidecars(List<Sidecar> others, Optional<Exporter> otherExporter) {
-        return new ServerInputs(atStart, live, poison, mebibytes, evicts, others, otherExporter);
+        return new ServerInputs(atStart, live, poison, mebibytes, evicts, switchedOn, others, otherExporter);
     }
 
     SortedMap<String, String> directives() {
@@ -78,6 +101,7 @@ record ServerInputs(
         if (evicts) {
             directives.put("maxmemory-policy", "allkeys-lru");
         }
+        switchedOn.forEach(name -> directives.put(name, "yes"));
         if (poison == Poison.NAME) {
             directives.put(ModuleLine.DIRECTIVE, POISON);
         }

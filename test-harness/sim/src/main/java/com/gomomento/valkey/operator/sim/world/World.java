@@ -262,7 +262,10 @@ final class World {
 
     /** Returns what users first ask for in each ValkeyConfig. */
     ServerInputs firstInputs() {
-        return ServerInputs.FIRST.evicting(scenario.memory().evicts()).withSidecars(sidecars, exporter);
+        return ServerInputs.FIRST
+                .evicting(scenario.memory().evicts())
+                .switchingOn(ServerInputs.switchesOf(scenario.seed()))
+                .withSidecars(sidecars, exporter);
     }
 
     /** Gives each ValkeyConfig these sidecars and this exporter. Call it before the world begins. */

@@ -6,6 +6,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.deletionOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
@@ -167,6 +168,23 @@ class HeldUpMembersTest {
                         scene,
                         action -> action instanceof KubernetesAction.CreateMember create
                                 && create.shard().index() == 3))
+                .isTrue();
+    }
+
+    @Test
+    void aLeavingShardGetsTheReplicaWithoutWhichItsKeysCantMove() {
+        Scene scene = Scene.active(4, 1);
+        scene.shards = 3;
+        scene.directives.put("min-replicas-to-write", "1");
+        scene.nodes.forEach(node -> node.directives = Optional.of("min-replicas-to-write 1\n"));
+        SceneNode source = scene.node(3, 0);
+        SceneNode target = scene.node(0, 0);
+        scene.nodes.remove(scene.node(3, 1));
+        int slot = source.slots.ranges().getFirst().first();
+        Plans.open(source, new OpenSlot(slot, true, target.id));
+        Plans.open(target, new OpenSlot(slot, false, source.id));
+
+        assertThat(comesTo(scene, KubernetesAction.CreateMember.class::isInstance))
                 .isTrue();
     }
 }

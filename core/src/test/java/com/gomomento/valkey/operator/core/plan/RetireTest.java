@@ -371,4 +371,15 @@ class RetireTest {
         scene.nodes.remove(third);
         assertThat(deleted(scene)).isEmpty();
     }
+
+    @Test
+    void aSurplusReplicaStaysWhileWritesNeedIt() {
+        Scene scene = Scene.active(3, 1);
+        scene.directives.put("min-replicas-to-write", "1");
+        scene.nodes.forEach(node -> node.directives = Optional.of("min-replicas-to-write 1\n"));
+        scene.replicas = 0;
+
+        assertThat(deleted(scene)).isEmpty();
+        assertThat(reasons(scene)).anyMatch(text -> text.endsWith("once min-replicas-to-write is at most 0"));
+    }
 }

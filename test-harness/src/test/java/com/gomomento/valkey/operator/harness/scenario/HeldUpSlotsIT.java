@@ -135,6 +135,32 @@ class HeldUpSlotsIT {
         assertKeysOfOpenSlot(cluster, 2);
     }
 
+    /** Valkey 8 moves slots key by key, and each such move is a write. */
+    @Test
+    void aShardKeepsTheReplicasThatItsWritesNeed(Scenario scenario) throws IOException {
+        String config = scenario.config("own", scenario.image("8.1.1"), Map.of("min-replicas-to-write", "1"));
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 2, 1));
+        scenario.check(cluster).settled(SCALING);
+        Canaries canaries = cluster.writeCanaries();
+
+        try (RespConnection lock =
+                RespConnection.open(cluster.member(1, true).getStatus().getPodIP(), TELLING)) {
+            lock.call("SUBSCRIBE", "_operator:moves-slots");
+            Pod replica = cluster.member(1, false);
+            cluster.patch(Map.of("shards", 1));
+            scenario.faults().kill(replica);
+        }
+        scenario.check(cluster).settled(SCALING);
+
+        cluster.patch(Map.of("replicasPerShard", 0));
+        cluster.awaitMessage("once min-replicas-to-write is at most 0", TELLING);
+        assertThat(ask(cluster.member(0, true), "SET", "still", "written")).isEqualTo(OK);
+
+        scenario.change(ValkeyKind.CONFIG, config, Map.of("valkey", Map.of("min-replicas-to-write", "0")));
+        scenario.check(cluster).settled(SCALING);
+        canaries.assertAll();
+    }
+
     /** A new shard has keys before it owns a slot, so it is not empty. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
@@ -83,10 +84,12 @@ public final class MembershipRule implements Rule.Repair {
 
     /**
      * True if a shard that should leave keeps its slots for a while, for example because they fit nowhere else. Until they move,
-     * it needs all its copies.
+     * it needs all its copies. Also true with {@code min-replicas-to-write}, because moving a key is a write.
      */
     private static boolean staysFull(Shard shard, Situation situation) {
-        return shard.owner().isPresent() && !situation.slotsMove() && situation.isStuck();
+        return shard.owner().isPresent()
+                && (new WriteConditions(situation.spec().resolved()).neededReplicas() > 0
+                        || (!situation.slotsMove() && situation.isStuck()));
     }
 
     private static void tellWait(Shard shard, Situation situation, Draft draft) {

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
@@ -150,6 +151,7 @@ public final class RetireRule implements Rule.Repair {
         for (Seat seat : Removal.surplus(shard, situation)) {
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation)
+                        .or(() -> writeObstacle(victim, situation))
                         .or(() -> FreeDiskSpace.obstacleToChangeMembers(other -> !other.is(victim), situation));
                 draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
                 if (obstacle.isEmpty()) {
@@ -157,6 +159,13 @@ public final class RetireRule implements Rule.Repair {
                 }
             }
         }
+    }
+
+    private static Optional<String> writeObstacle(Member surplus, Situation situation) {
+        int replicas = situation.spec().replicasPerShard();
+        return Optional.of("min-replicas-to-write is at most " + replicas)
+                .filter(_ ->
+                        surplus.live() && new WriteConditions(situation.spec().resolved()).neededReplicas() > replicas);
     }
 
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {

@@ -87,7 +87,7 @@ final class TlsStep {
                         .equals(facts.declaration().details().caSource());
         Optional<Renewal> renewal = mounted.flatMap(this::renewal);
         Set<NodeName> members = facts.members();
-        members.removeIf(facts::isAdopted);
+        // A pod of v0.6 can't load these files, so it lags until it is replaced. Its CA stays trusted meanwhile.
         Set<NodeName> lagging = new TreeSet<>(members);
         renewal.ifPresent(files -> load(files, inForce.tls()).forEach(lagging::remove));
         Optional<MountedCertificates> next = mounted;

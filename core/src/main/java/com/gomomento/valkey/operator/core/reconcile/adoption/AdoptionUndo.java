@@ -3,11 +3,13 @@ package com.gomomento.valkey.operator.core.reconcile.adoption;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
@@ -56,7 +58,7 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
         if (asked && kubernetes.observe(cluster.key()) instanceof KubernetesPort.Present present) {
             SortedMap<NodeName, Target> targets = ServerTargets.of(present, now);
             Observation seen = new Observation(present.view(), valkey.observe(List.copyOf(targets.values())));
-            if (isPossible(seen)) {
+            if (isPossible(seen) && !needsThisOperator(present)) {
                 if (since.isEmpty()) {
                     return Optional.of(List.of(port.mark(cluster, Optional.of(now))));
                 }
@@ -86,6 +88,12 @@ record AdoptionUndo(AdoptionPort.Undo port, KubernetesPort kubernetes, ValkeyPor
             }
         }
         return SlotSet.union(slots).size() == SlotSet.COUNT;
+    }
+
+    /** True if v0.6 would get servers that are half filled, or that send clients to a Service which it does not keep. */
+    private static boolean needsThisOperator(KubernetesPort.Present cluster) {
+        return cluster.published().flatMap(ClusterStatus::unfinishedFill).isPresent()
+                || cluster.view().clientObjects().service(ServiceName.EXTERNAL).isPresent();
     }
 
     private static boolean hasReplaced(NodeName name, Set<NodeName> old, Observation seen) {

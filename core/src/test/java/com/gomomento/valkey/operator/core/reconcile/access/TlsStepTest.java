@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.access.TlsFiles;
 import com.gomomento.valkey.operator.core.access.Validity;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.TlsPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -164,6 +166,17 @@ class TlsStepTest implements TlsPort {
 
         cluster.ofWrites = new ActionResult.Applied();
         assertThat(steps(3).tls().orElseThrow().mounted()).isTrue();
+    }
+
+    @Test
+    void serversOfV06HoldANewCaBack() {
+        cluster.scene.nodes.forEach(
+                node -> node.annotations = Optional.of(Scene.sorted(Map.of(Markers.ADOPTED, "v0.6"))));
+        issue("new", "b");
+
+        assertThat(steps(10).reasons()).isNotEmpty();
+        assertThat(cluster.mounted.orElseThrow().trusted()).contains("[a]");
+        assertThat(cluster.mounted.orElseThrow().proven().certificate()).isEqualTo("old/a");
     }
 
     private AccessReport steps(int count) {

@@ -12,10 +12,17 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.model.ServiceName;
+import com.gomomento.valkey.operator.core.model.ServiceOptions;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.AdoptionPort;
 import com.gomomento.valkey.operator.core.port.UsersPort;
@@ -23,6 +30,7 @@ import com.gomomento.valkey.operator.core.reconcile.MemoryCluster;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,6 +162,35 @@ class AdoptionTest {
         cluster.scene.paused = false;
         cluster.step();
         verify(port).finish(any());
+    }
+
+    @Test
+    void aClusterIsNotGivenBackDuringARestore() {
+        cluster.published = Optional.of(cluster.scene.statusWith(Fill.begin(MoverUser.RESTORE, Optional.empty(), 0)));
+
+        verifyNoInteractions(askForUndo());
+    }
+
+    @Test
+    void aClusterIsNotGivenBackWhileItHasOutsideNames() {
+        ClientObject service = new ClientObject.Service(
+                ServiceName.EXTERNAL, ServiceOptions.INSIDE, new TreeMap<>(), "cache.example.com");
+        cluster.forClients = Optional.of(
+                ClientObjects.of(List.of(new ClientObjects.Seen(service, "uid", "1", true, Optional.empty()))));
+
+        verifyNoInteractions(askForUndo());
+    }
+
+    private AdoptionPort.Undo askForUndo() {
+        AdoptionPort.Undo undo = mock(AdoptionPort.Undo.class);
+        when(undo.mark(any(), any())).thenReturn(APPLIED);
+        when(port.undo()).thenReturn(Optional.of(undo));
+        adopted = true;
+        cluster.scene.nodes.forEach(
+                node -> node.annotations = Optional.of(Scene.sorted(Map.of(Markers.ADOPTED, "v0.6"))));
+        cluster.annotations.put(Markers.UNDO_ADOPTION, "");
+        cluster.step();
+        return undo;
     }
 
     private void assertWaitsFor(String words) {

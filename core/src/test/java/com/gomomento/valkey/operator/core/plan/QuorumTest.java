@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuorumTest {
 
     @ParameterizedTest
-    @CsvSource({"2, 0", "3, 1"})
-    void aPlannedFailoverNeedsMostOfAllShards(int shards, int failovers) {
+    @CsvSource({"2, false, 0", "2, true, 0", "3, false, 1"})
+    void aPlannedFailoverNeedsMostOfAllShards(int shards, boolean emptyPod, int failovers) {
         VolumeScene world = new VolumeScene(shards, 1);
         SceneNode outdated = world.scene.node(0, 0);
         outdated.template = Optional.of("0123456789abcdef");
@@ -24,6 +24,11 @@ class QuorumTest {
         List<SceneNode> away = List.of(world.scene.node(1, 0), world.scene.node(1, 1));
         world.kill(away);
         away.forEach(node -> node.met = false);
+        if (emptyPod) {
+            SceneNode empty = world.scene.add(1, 1);
+            empty.met = true;
+            empty.clusterOk = true;
+        }
 
         assertThat(only(ValkeyAction.Failover.class, world.step())).hasSize(failovers);
     }

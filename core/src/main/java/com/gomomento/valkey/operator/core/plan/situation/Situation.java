@@ -25,6 +25,8 @@ import com.gomomento.valkey.operator.core.plan.note.Memory;
 import com.gomomento.valkey.operator.core.plan.server.KeptDataShare;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.server.SpecFromPods;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -162,12 +164,18 @@ public record Situation(
             return 0;
         }
         return cluster.volumes().own().stream()
-                .map(volume -> shards.getOrDefault(volume.shard(), Shard.empty(volume.shard())))
-                .filter(shard -> shard.lead().isEmpty()
-                        && shard.members().stream()
-                                .flatMap(member -> member.nodeId().stream())
-                                .noneMatch(believed::containsKey))
-                .map(Shard::id)
+                .filter(volume -> {
+                    Shard shard = shards.getOrDefault(volume.shard(), Shard.empty(volume.shard()));
+                    boolean hadSlots = VolumeNotes.position(volume)
+                            .filter(noted -> !noted.slots().isEmpty())
+                            .isPresent();
+                    // An empty pod may lead a shard while that waits for its volume.
+                    return (hadSlots ? shard.owner() : shard.lead()).isEmpty()
+                            && shard.members().stream()
+                                    .flatMap(member -> member.nodeId().stream())
+                                    .noneMatch(believed::containsKey);
+                })
+                .map(Volume::shard)
                 .distinct()
                 .count();
     }

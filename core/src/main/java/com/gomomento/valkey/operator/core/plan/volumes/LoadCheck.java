@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.Guards;
@@ -9,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
+import com.gomomento.valkey.operator.core.plan.note.Announcement;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -111,6 +113,17 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
         if (changes.containsKey(LoadDirectives.POLICY)
                 && room(member, server, situation) > server.memory().maxBytes()) {
             changes.put("maxmemory", Long.toString(room(member, server, situation)));
+        }
+        // Its peers may announce outside ports, which don't work with their addresses.
+        if ("ip".equals(server.directives().get(Announcement.TYPE))
+                && situation
+                        .cluster()
+                        .kubernetes()
+                        .clientObjects()
+                        .service(ServiceName.EXTERNAL)
+                        .filter(service -> !service.announced().isEmpty())
+                        .isPresent()) {
+            changes.put(Announcement.TYPE, "hostname");
         }
         return changes.isEmpty()
                 ? Optional.empty()

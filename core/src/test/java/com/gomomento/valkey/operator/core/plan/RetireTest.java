@@ -381,5 +381,12 @@ class RetireTest {
 
         assertThat(deleted(scene)).isEmpty();
         assertThat(reasons(scene)).anyMatch(text -> text.endsWith("once min-replicas-to-write is at most 0"));
+
+        Plans.outdate(scene, scene.node(0, 1));
+        SceneNode successor = scene.add(0, 1);
+        successor.directives = scene.node(0, 1).directives;
+        successor.noted = false;
+        successor.phase = PodView.Phase.PENDING;
+        assertThat(deleted(scene)).isEmpty();
     }
 }

@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.NewMembers;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Seat;
@@ -88,7 +87,7 @@ public final class MembershipRule implements Rule.Repair {
      */
     private static boolean staysFull(Shard shard, Situation situation) {
         return shard.owner().isPresent()
-                && (new WriteConditions(situation.spec().resolved()).neededReplicas() > 0
+                && (situation.spec().writeConditions().neededReplicas() > 0
                         || (!situation.slotsMove() && situation.isStuck()));
     }
 

@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
-import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
@@ -148,10 +147,16 @@ public final class RetireRule implements Rule.Repair {
         if (draft.volumes().recovers(shard.id())) {
             return;
         }
+        int replicas = shard.filledSeats().size() - 1;
         for (Seat seat : Removal.surplus(shard, situation)) {
+            replicas--;
+            Optional<String> needed =
+                    replicas < situation.spec().writeConditions().neededReplicas()
+                            ? Optional.of("min-replicas-to-write is at most " + replicas)
+                            : Optional.empty();
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation)
-                        .or(() -> writeObstacle(victim, situation))
+                        .or(() -> needed)
                         .or(() -> FreeDiskSpace.obstacleToChangeMembers(other -> !other.is(victim), situation));
                 draft.because(Reason.Kind.PROGRESS, "removing the surplus replica " + victim.name(), obstacle);
                 if (obstacle.isEmpty()) {
@@ -159,13 +164,6 @@ public final class RetireRule implements Rule.Repair {
                 }
             }
         }
-    }
-
-    private static Optional<String> writeObstacle(Member surplus, Situation situation) {
-        int replicas = situation.spec().replicasPerShard();
-        return Optional.of("min-replicas-to-write is at most " + replicas)
-                .filter(_ ->
-                        surplus.live() && new WriteConditions(situation.spec().resolved()).neededReplicas() > replicas);
     }
 
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {

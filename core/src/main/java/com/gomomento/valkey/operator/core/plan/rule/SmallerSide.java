@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.rule;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.util.Optional;
@@ -41,7 +40,7 @@ public final class SmallerSide {
 
     /** With {@code cluster-require-full-coverage}, a primary of the majority refuses clients, too, as long as any slot is lost. */
     private static boolean isInMinority(Member primary, Situation situation) {
-        boolean needsAllSlots = new WriteConditions(situation.spec().resolved()).needAllSlots();
+        boolean needsAllSlots = situation.spec().writeConditions().needAllSlots();
         return !primary.serves() && !(needsAllSlots && Succession.reachesMajority(primary));
     }
 

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
 import com.gomomento.valkey.operator.core.model.Tls;
 import com.gomomento.valkey.operator.core.objects.Metadata;
+import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import java.util.List;
 import java.util.Optional;
@@ -132,5 +133,9 @@ public final class Spec {
 
     public boolean paused() {
         return declared.paused();
+    }
+
+    public WriteConditions writeConditions() {
+        return new WriteConditions(resolved);
     }
 }

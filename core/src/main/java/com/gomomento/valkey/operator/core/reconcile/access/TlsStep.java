@@ -104,7 +104,7 @@ final class TlsStep {
 
         if (changes
                 || unfinished
-                || lagging.stream().anyMatch(name -> facts.servers().containsKey(name))) {
+                || lagging.stream().anyMatch(name -> facts.servers().containsKey(name) && !facts.isAdopted(name))) {
             findings.because(AccessMessages.certificatesUnderWay(members.size(), lagging));
         }
         boolean written = changes && secrets.write(new SecretWrite.MountCertificates(next.orElseThrow()));

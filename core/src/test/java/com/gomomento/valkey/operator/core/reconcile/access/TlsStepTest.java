@@ -172,6 +172,8 @@ class TlsStepTest implements TlsPort {
     void serversOfV06HoldANewCaBack() {
         cluster.scene.nodes.forEach(
                 node -> node.annotations = Optional.of(Scene.sorted(Map.of(Markers.ADOPTED, "v0.6"))));
+        assertThat(steps(1).reasons()).isEmpty();
+
         issue("new", "b");
 
         assertThat(steps(10).reasons()).isNotEmpty();

@@ -73,7 +73,7 @@ public final class ReferencedSecrets implements AutoCloseable {
 
     /**
      * Adds the cluster's Secrets to its catalog. The catalog also says which ones were left out, and why. Returns a sentence if
-     * the API server doesn't say whether one exists.
+     * the API server neither says whether one exists nor forbids the read.
      */
     public Decoded<Catalog> addTo(Catalog catalog, ClusterDeclaration cluster) {
         SortedMap<String, Catalog.Secret> found = new TreeMap<>();

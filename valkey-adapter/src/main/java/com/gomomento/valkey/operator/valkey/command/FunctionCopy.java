@@ -79,7 +79,10 @@ record FunctionCopy(ValkeyCommands executor) {
         }
     }
 
-    /** The new primary of a lost shard has no replica yet. It has no slots either, so no client can write a key while the limit is lifted. */
+    /**
+     * The new primary of a lost shard has no replica yet. It has no slots either, so no client can write a key meanwhile.
+     * If the connection breaks half way, the planner sets the directive back.
+     */
     private void writeWithoutReplicas(Seen target, List<String> write) throws NoAnswer, SlotMove.Stopped {
         Reply reply = executor.ask(target, List.of(write), SlotKeys.BYTES).getFirst();
         if (reply instanceof Reply.Refusal(String words) && words.startsWith("NOREPLICAS")) {
@@ -140,7 +143,7 @@ record FunctionCopy(ValkeyCommands executor) {
         if (reply instanceof Reply.Items(List<Reply> items)) {
             return items;
         }
-        throw new SlotMove.Stopped("FUNCTION LIST gave no array");
+        throw new SlotMove.Stopped("a reply is no array");
     }
 
     /** A missing ACL permission stops the move like any other refusal. The operator gives its user that permission within seconds. */

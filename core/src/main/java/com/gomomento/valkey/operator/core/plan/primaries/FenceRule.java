@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Gap: nobody reaches a primary, too few others can elect its replica, and Kubernetes does not say that it is gone.
+ * Gap: nobody reaches a primary, its replica can't or must not be elected, and Kubernetes does not say that it is gone.
  *
  * <p>Action: delete its pod. From then on the primary is dead for good, and a replica can take over.
  *

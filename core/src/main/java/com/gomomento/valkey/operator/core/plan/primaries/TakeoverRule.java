@@ -32,7 +32,7 @@ import java.util.Optional;
  *
  * <p>Evidence: the primary has ended, or its pod is deleted. Other primaries count as alive if they only don't answer the operator.
  * The replica has a whole copy. Silent siblings that may have more get 10 s, and as long as they are Ready if the
- * replica is cut off from them, too. If the lost primaries may have elected a replica behind a network partition, epochs are raised first.
+ * replica is cut off from them, too. A stale replica also waits for a sibling that loads. If the lost primaries may have elected a replica behind a network partition, epochs are raised first.
  *
  * <p>Guard: the replica still follows that primary, and has lost it.
  *

@@ -103,7 +103,7 @@ public final class UnreachablePrimary {
                 && isMissedFor(policy.beforeTakeover(), primary, situation);
     }
 
-    /** Like {@link #abandoned}, but it holds seconds before the servers call the primary failed. */
+    /** Like {@link #abandoned} without a majority, but it holds seconds before the servers call the primary failed. */
     private static boolean isMissedWithoutVote(Member primary, Situation situation) {
         return isMissed(primary, situation, (replica, id) -> {
             List<MemberBelief> voters = Succession.voters(replica);

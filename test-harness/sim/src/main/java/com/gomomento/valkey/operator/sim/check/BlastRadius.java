@@ -50,6 +50,9 @@ public final class BlastRadius extends Invariant {
 
     private String operator = "";
 
+    /** When each primary ended that served until then. */
+    private final Map<Roster.Instance, Long> servedUntil = new HashMap<>();
+
     /** UIDs of the pods that an operator deleted. */
     private final Set<String> deletedByOperator = new HashSet<>();
 
@@ -136,6 +139,9 @@ public final class BlastRadius extends Invariant {
 
     @Override
     public void ending(Roster.Instance instance) {
+        if (!instance.server().serves().isEmpty()) {
+            servedUntil.put(instance, truth().timeline().nowMillis());
+        }
         // The operator need not wait for the effects of a fault, or of a user who deletes a pod.
         boolean byFault = !deletedByOperator.contains(instance.podUid());
         if (byFault) {
@@ -294,8 +300,11 @@ public final class BlastRadius extends Invariant {
     }
 
     private void checkMajority(Roster.Instance process, String deed) {
-        int serving = 0;
-        int owners = 0;
+        servedUntil.values().removeIf(ended -> truth().timeline().nowMillis() - ended > IN_FLIGHT_MILLIS);
+        long serving = servedUntil.keySet().stream()
+                .filter(ended -> ended.clusterUid().equals(process.clusterUid()))
+                .count();
+        long owners = serving;
         for (Roster.Instance other : truth().roster().existing(process.clusterUid())) {
             boolean serves = !other.server().serves().equals(SlotSet.EMPTY);
             // A server may go on serving after its pod was deleted by force.

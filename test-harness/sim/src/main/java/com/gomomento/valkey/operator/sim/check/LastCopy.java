@@ -6,9 +6,11 @@ import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -30,6 +32,9 @@ public final class LastCopy extends Invariant {
     private final Map<String, TreeMap<Long, Kept>> byCluster = new TreeMap<>();
     private final Map<String, Long> lastDeathMillis = new TreeMap<>();
     private final Map<NodeId, Long> lastAwayMillis = new TreeMap<>();
+
+    /** UIDs of the pods that an operator deleted while their Kubernetes node was cut off. */
+    private final Set<String> givenUp = new HashSet<>();
 
     private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
 
@@ -111,12 +116,12 @@ public final class LastCopy extends Invariant {
                                 ReplacementFirst.holdsCopyOf(owner, other.server()) && !truth().isIsolated(other));
     }
 
-    /** The only process of a shard is enough, whatever the spec says, because nobody can be elected in its place. */
-    private static int enough(Roster.Instance owner, List<Roster.Instance> processes) {
+    /** The only process of a shard is enough, whatever the spec says, because nobody can be elected in its place. One that was given up has had a successor. */
+    private int enough(Roster.Instance owner, List<Roster.Instance> processes) {
         long members = processes.stream()
                 .filter(process -> process.shard().equals(owner.shard()))
                 .count();
-        return members == 1 ? 1 : COPIES;
+        return members == 1 && !givenUp.contains(owner.podUid()) ? 1 : COPIES;
     }
 
     private static Optional<Roster.Instance> newestOwner(List<Roster.Instance> processes, int slot) {
@@ -159,6 +164,7 @@ public final class LastCopy extends Invariant {
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        deleted(verb, before).filter(truth()::isIsolated).ifPresent(process -> givenUp.add(process.podUid()));
         deleted(verb, before)
                 .filter(isBehindAVolume.negate())
                 .ifPresent(process ->

@@ -315,6 +315,8 @@ final class Replication {
             long millis = network.fullCopyMillis(source.get().data().size())
                     + source.get().memory().copy(server.id(), SlotSet.COUNT, () -> mine == attempt);
             network.after(millis, () -> finish(mine, Optional.of(open)));
+        } else if (mine == attempt && state == State.SYNCING) {
+            disconnect();
         }
     }
 

@@ -115,6 +115,10 @@ public final class Course {
         world.trace().tell("world", "all faults end");
         faults.heal();
         long healed = world.timeline().nowMillis();
+        if (world.scenario().has(Happening.Kind.TAINT_MACHINES)) {
+            // To a pod, a Kubernetes node that loses its taint is one that joins.
+            lastJoinMillis = healed;
+        }
         long converged = settle(healed);
         world.trace().tell("world", "all is as wished");
         stayQuiet();

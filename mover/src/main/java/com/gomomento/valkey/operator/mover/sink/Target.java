@@ -78,6 +78,9 @@ public final class Target implements AutoCloseable {
         Connection connection = Servers.logIn(cluster, shard.primary());
         Pipeline pipeline;
         try {
+            // Otherwise maxmemory-clients closes the connection at a large value. An earlier operator's refill lacks
+            // the right, so an error passes.
+            connection.ask("CLIENT", "NO-EVICT", "on");
             pipeline = new Pipeline(Primary.read(cluster.mode(), shard, connection), connection, () -> mark);
         } catch (IOException e) {
             connection.close();

@@ -9,7 +9,31 @@ import java.nio.charset.StandardCharsets;
  * @param limit the length of the longest string that may be held
  */
 record Elements(Input in, long limit, Pieces out) {
-    private static final int PLAIN_NODE = 1;
+    static final int PLAIN_NODE = 1;
+
+    /** Reads a whole payload whose elements are in listpacks. */
+    void readPacked() throws IOException {
+        int type = in.u8();
+        switch (type) {
+            case Types.SET_LISTPACK, Types.HASH_LISTPACK, Types.ZSET_LISTPACK -> smallCollection(type);
+            case Types.LIST_QUICKLIST_2 -> read(type, in.length());
+            default -> {
+                read(type, in.length());
+                new StreamPieces(in, out).end(type);
+            }
+        }
+    }
+
+    private void smallCollection(int type) throws IOException {
+        for (Listpack members = new Listpack(string()); members.hasNext(); ) {
+            byte[] member = members.next();
+            switch (type) {
+                case Types.HASH_LISTPACK -> out.add("HSET", member, members.next());
+                case Types.ZSET_LISTPACK -> out.add("ZADD", members.next(), member);
+                default -> out.add("SADD", member);
+            }
+        }
+    }
 
     /** Reads so many elements, or nodes of a list or a stream, of a type that Valkey has. */
     void read(int type, long count) throws IOException {

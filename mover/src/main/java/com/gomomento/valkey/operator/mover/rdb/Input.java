@@ -30,6 +30,7 @@ final class Input {
     private int copied = -1;
 
     private long longestSkipped;
+    private boolean skippedOddSize;
 
     /** Takes the bytes of a string, part by part. */
     interface Chunks {
@@ -175,10 +176,30 @@ final class Input {
 
     /** Skips a string, and returns its unpacked length. A number counts as 1. */
     long skipString() throws IOException {
+        return skipString(false);
+    }
+
+    private long skipString(boolean listpack) throws IOException {
         Head head = head();
-        skip(head.stored());
+        if (listpack && payload.isKept() && head.length() > OddSizes.SHORTEST) {
+            OddSizes sizes = new OddSizes();
+            read(head, sizes);
+            skippedOddSize |= sizes.found();
+        } else {
+            skip(head.stored());
+        }
         longestSkipped = Math.max(longestSkipped, head.length());
         return head.length();
+    }
+
+    /** Skips a listpack, and returns its unpacked length. */
+    long skipListpack() throws IOException {
+        return skipString(true);
+    }
+
+    /** True if a listpack that went into the payload since {@link #forgetSkipped} has one of the {@link OddSizes}. */
+    boolean skippedOddSize() {
+        return skippedOddSize;
     }
 
     /** Returns the length of the longest string that was skipped since {@link #forgetSkipped}. */
@@ -188,6 +209,7 @@ final class Input {
 
     void forgetSkipped() {
         longestSkipped = 0;
+        skippedOddSize = false;
     }
 
     /** Reads a key's name, a library, or a small hash. */

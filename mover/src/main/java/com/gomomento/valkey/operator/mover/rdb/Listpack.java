@@ -26,8 +26,10 @@ final class Listpack {
         int start = at;
         byte[] element = element((int) unsigned(1));
         int size = at - start;
-        // Each element ends with its own size, for reading backwards. The servers use the same odd bounds.
-        at += size <= 127 ? 1 : size < 16_383 ? 2 : size < 2_097_151 ? 3 : size < 268_435_455 ? 4 : 5;
+        // Each element ends with its own size, for reading backwards. Some servers put a 0 before it: see OddSizes.
+        require(at < bytes.length);
+        at += bytes[at] == 0 ? 1 : 0;
+        at += size < 1 << 7 ? 1 : size < 1 << 14 ? 2 : size < 1 << 21 ? 3 : size < 1 << 28 ? 4 : 5;
         return element;
     }
 

@@ -31,7 +31,7 @@ final class Splitter {
     private long stringLength;
     private Optional<Pieces.Source> unread = Optional.empty();
 
-    /** Unless {@code splits}, it takes no value over. */
+    /** Unless {@code splits}, it takes no value over for its size. */
     Splitter(Input in, Payload payload, boolean splits) {
         this.in = in;
         this.payload = payload;
@@ -79,14 +79,17 @@ final class Splitter {
                 });
     }
 
-    /** If one of the first elements is huge, the value stays whole, because there is no room to hold that element twice. */
     private boolean turnsLarge(long bytes) {
-        long size = in.position() - start;
-        if (!splits || large || size <= threshold(bytes) || Math.max(size, in.longestSkipped()) > payload.limit() / 3) {
+        if (!splits || large || in.position() - start <= threshold(bytes) || !hasRoomToSplit()) {
             return false;
         }
         large = true;
         return true;
+    }
+
+    /** If one of the first elements is huge, the value stays whole, because there is no room to hold that element twice. */
+    private boolean hasRoomToSplit() {
+        return Math.max(in.position() - start, in.longestSkipped()) <= payload.limit() / 3;
     }
 
     private long threshold(long bytes) {
@@ -107,8 +110,11 @@ final class Splitter {
         return new Elements(in, payload.limit() / 2, out);
     }
 
-    /** Returns how the value is split; empty if it is whole. */
+    /** Returns how the value is split; empty if it is whole. A value with one of the {@link OddSizes} is split, so that the server packs it anew. */
     Optional<Value.Split> end() {
+        if (!large && in.skippedOddSize() && hasRoomToSplit()) {
+            large = keep(out -> new Elements(payload.release(), payload.limit() / 2, out).readPacked());
+        }
         if (!large) {
             return Optional.empty();
         }

@@ -62,7 +62,10 @@ record StreamPieces(Input in, Pieces out) {
 
     /** Reads what follows the last node. */
     void end(int type) throws IOException {
-        in.number(); // the length
+        if (in.number() == 0) {
+            // All its entries are deleted, so no command has made the stream yet.
+            out.run("XADD", "MAXLEN", 0, "0-1", "f", "v");
+        }
         Id last = id();
         if (type == Types.STREAM) {
             out.run("XSETID", last);

@@ -51,8 +51,8 @@ final class Values {
     private Value copy(int type) throws IOException {
         return switch (type) {
             case Types.STRING -> string();
-            case Types.SET_INTSET, Types.HASH_LISTPACK, Types.ZSET_LISTPACK, Types.SET_LISTPACK ->
-                other(in.skipString());
+            case Types.SET_INTSET -> other(in.skipString());
+            case Types.HASH_LISTPACK, Types.ZSET_LISTPACK, Types.SET_LISTPACK -> other(in.skipListpack());
             // The server converts these to listpacks, which can be smaller.
             case Types.HASH_ZIPMAP, Types.LIST_ZIPLIST, Types.ZSET_ZIPLIST, Types.HASH_ZIPLIST ->
                 other(in.skipString() / 4 * 3);
@@ -89,7 +89,7 @@ final class Values {
                 return other(content);
             }
             in.skipString();
-            content += in.skipString();
+            content += in.skipListpack();
         }
         return other(content + streams.copyEnd(type));
     }
@@ -121,8 +121,11 @@ final class Values {
         long start = in.position();
         long count = in.length();
         for (long i = 0; i < count && !splitter.takes(type, i, count); i++) {
-            in.skipNumbers(type == Types.LIST_QUICKLIST_2 ? 1 : 0);
-            in.skipString();
+            if (type == Types.LIST_QUICKLIST_2 && in.number() != Elements.PLAIN_NODE) {
+                in.skipListpack();
+            } else {
+                in.skipString();
+            }
         }
         // With list-compress-depth, a list stays about as small in memory as it is in the file.
         return other((in.position() - start) / 4 * 3);

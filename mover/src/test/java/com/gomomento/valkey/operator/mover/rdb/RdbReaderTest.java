@@ -199,4 +199,16 @@ class RdbReaderTest {
         marked[file.length] = '*';
         assertThatThrownBy(() -> entries(reader(marked))).hasMessageContaining("more data follows");
     }
+
+    @Test
+    void bothFormsOfAnElementsSizeAreRead() throws IOException {
+        for (String size : List.of("7fff", "00ffff")) {
+            Listpack pack = new Listpack(
+                    HexFormat.of().parseHex("000000000200f0fa3f0000" + "78".repeat(16_378) + size + "c12c02ff"));
+
+            assertThat(pack.next()).hasSize(16_378);
+            assertThat(pack.nextNumber()).isEqualTo(300);
+            assertThat(pack.hasNext()).isFalse();
+        }
+    }
 }

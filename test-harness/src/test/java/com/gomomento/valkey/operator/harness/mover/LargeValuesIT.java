@@ -91,6 +91,57 @@ class LargeValuesIT {
         assertThat(source.info("commandstats", "cmdstat_dump").getFirst()).startsWith("calls=1,");
     }
 
+    /** Valkey 9.1 and Redis 8.8 pack an element of this size in another way than earlier servers, and each crashes on the other form. */
+    @ParameterizedTest
+    @CsvSource({"OLDEST,V9_1,true", "OLDEST,V9_1,false", "NEWEST,V8_1,true", "NEWEST,V8_1,false"})
+    void anElementOf16378BytesArrives(String which, Release release, boolean follows) {
+        ImportSide source = ground.redis(which);
+        source.call("CONFIG SET stream-node-max-bytes 20000");
+        source.call("CONFIG SET hash-max-ziplist-value 20000");
+        source.call("CONFIG SET zset-max-ziplist-value 20000");
+        if (which.equals("NEWEST")) {
+            source.call("CONFIG SET set-max-listpack-value 20000 list-max-listpack-size -5");
+        }
+        source.callAll("EVAL", """
+                local odd = string.rep('x', 16378)
+                redis.call('XADD', 'stream', '1-1', 'f', odd, 'n', 300)
+                redis.call('XADD', 'stream', '1-2', 'f', 'short')
+                redis.call('XGROUP', 'CREATE', 'stream', 'workers', '0')
+                redis.call('XREADGROUP', 'GROUP', 'workers', 'a', 'COUNT', 1, 'STREAMS', 'stream', '>')
+                redis.call('EXPIRE', 'stream', 7200)
+                redis.call('XADD', 'longer', '1-1', 'f', string.rep('y', 2097146))
+                redis.call('XADD', 'emptied', '1-1', 'f', odd)
+                redis.call('XADD', 'emptied', '2-1', 'f', 'short')
+                redis.call('XDEL', 'emptied', '2-1')
+                redis.call('XTRIM', 'emptied', 'MINID', 2)
+                redis.call('RPUSH', 'list', odd, 300)
+                redis.call('HSET', 'hash', 'f', odd, 'n', 300)
+                redis.call('SADD', 'set', odd, 300)
+                redis.call('ZADD', 'sorted', 0.5, odd, 'inf', 300)""", "0");
+        MoverCluster target = MoverCluster.standalone(ground.servers(), release, 0);
+
+        ground.cutOver(
+                ground.follow(ground.task(source, follows ? ImportGround.TO_FOLLOW : ImportGround.TO_READ, target)));
+
+        assertSame(source, target);
+    }
+
+    @Test
+    void aStreamArrivesDespiteMaxmemoryClients() throws IOException {
+        MoverCluster old = ground.standalone("rdbcompression no");
+        ground.client(old)
+                .callAll(
+                        "EVAL",
+                        "for n = 1, 120 do redis.call('XADD', 's', '*', 'f', string.rep('x', 100000)) end",
+                        "0");
+        Restores.save(old.primaries().getFirst(), folder.resolve("s.rdb"));
+        MoverCluster target = ground.standalone("maxmemory 100mb", "maxmemory-clients 10%");
+
+        assertEnds(Restores.refill(target, ofFiles(target, folder, "s.rdb"), "0-16383"), "Completed");
+
+        assertThat(target.primaries().getFirst().call("XLEN", "s")).isEqualTo("120");
+    }
+
     @Test
     void aRefillKeepsALiveKeyAndLeavesNothingBehind() throws IOException {
         MoverCluster old = ground.standalone();

@@ -389,4 +389,35 @@ class RetireTest {
         successor.phase = PodView.Phase.PENDING;
         assertThat(deleted(scene)).isEmpty();
     }
+
+    @Test
+    void aSurplusReplicaStaysUntilItsPrimaryHasTheLowerLimit() {
+        Scene scene = Scene.active(1, 1);
+        scene.replicas = 0;
+        scene.nodes.forEach(node -> node.directives = Optional.of("min-replicas-to-write 1\n"));
+        assertThat(deleted(scene)).as("the directive is removed").isEmpty();
+        scene.directives.put("min-replicas-to-write", "0");
+        assertThat(deleted(scene)).isEmpty();
+
+        scene.node(0, 0).directives = Optional.of("min-replicas-to-write 0\n");
+        assertThat(deleted(scene)).containsExactly(scene.node(0, 1).name);
+    }
+
+    @Test
+    void aSurplusReplicaThatWritesNeedIsReplaced() {
+        Scene scene = Scene.active(3, 1);
+        scene.replicas = 0;
+        SceneNode lost = scene.node(1, 1).vanished();
+        assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).isEmpty();
+
+        scene.directives.put("min-replicas-to-write", "1");
+        scene.nodes.forEach(node -> node.directives = Optional.of("min-replicas-to-write 1\n"));
+        assertThat(only(scene.plan(), KubernetesAction.CreateMember.class).replaces())
+                .contains(lost.name);
+
+        SceneNode planned = scene.add(1, 1).vanished();
+        planned.noted = false;
+        assertThat(only(scene.plan(), KubernetesAction.CreateMember.class).name())
+                .isEqualTo(planned.name);
+    }
 }

@@ -30,7 +30,8 @@ public final class LoadDirectives {
 
     private static final Map<String, String> KEEP_KEYS = Map.of(POLICY, "noeviction");
 
-    private static final String MIN_REPLICAS = "min-replicas-to-write";
+    /** The number of replicas without which a primary refuses writes. */
+    public static final String MIN_REPLICAS = "min-replicas-to-write";
 
     /**
      * Arguments that make a sharded server refuse writes until it joins, because it has no replica before. Clients can find it earlier, and it

@@ -50,8 +50,7 @@ public final class MembershipRule implements Rule.Repair {
                 continue;
             }
             if (draft.volumes().obstacleToNewPods().isPresent()) {
-                if (shard.wanted()
-                        && shard.filledSeats().size() < situation.spec().membersPerShard()) {
+                if (shard.wanted() && Removal.missingSeats(shard, situation) > 0) {
                     draft.because(
                             Reason.Kind.PROGRESS,
                             "shard " + shard.id().index() + " gets new pods",
@@ -63,7 +62,9 @@ public final class MembershipRule implements Rule.Repair {
                 tellWait(shard, situation, draft);
                 continue;
             }
-            List<Seat> leaving = Removal.surplus(shard, situation);
+            List<Seat> leaving = Removal.surplus(shard, situation).stream()
+                    .limit(Math.max(0, -Removal.missingSeats(shard, situation)))
+                    .toList();
             List<Member> doubled = Removal.surplusAtFirst(shard, situation);
             boolean stays = shard.wanted() || staysFull(shard, situation);
             // A ValkeyNode without a pod gets its pod, and a pod without a ValkeyNode gets that back.
@@ -92,7 +93,7 @@ public final class MembershipRule implements Rule.Repair {
     }
 
     private static void tellWait(Shard shard, Situation situation, Draft draft) {
-        int missing = situation.spec().membersPerShard() - shard.filledSeats().size();
+        int missing = Removal.missingSeats(shard, situation);
         if (shard.wanted() && missing > 0) {
             draft.because(
                     Reason.Kind.PROGRESS,
@@ -102,7 +103,7 @@ public final class MembershipRule implements Rule.Repair {
     }
 
     private static void fill(Shard shard, Situation situation, Draft draft, Set<NodeName> chosen) {
-        int missing = situation.spec().membersPerShard() - shard.filledSeats().size();
+        int missing = Removal.missingSeats(shard, situation);
         List<Seat> vacant =
                 shard.seats().stream().filter(seat -> !seat.filled()).toList();
         // Only growth waits for a disk. A pod that replaces another one, or that slots need, comes all the same.

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Count;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.server.WriteConditions;
 import com.gomomento.valkey.operator.core.plan.situation.BootstrapFailure;
 import com.gomomento.valkey.operator.core.plan.situation.FreeDiskSpace;
 import com.gomomento.valkey.operator.core.plan.situation.ModuleFit;
@@ -128,9 +129,7 @@ public final class RetireRule implements Rule.Repair {
         boolean filled = shard.seats().stream()
                 .filter(seat -> seat.ordinal() == member.ordinal())
                 .anyMatch(Seat::filled);
-        return shard.wanted()
-                && !filled
-                && shard.filledSeats().size() < situation.spec().membersPerShard();
+        return shard.wanted() && !filled && Removal.missingSeats(shard, situation) > 0;
     }
 
     private static boolean listedAnywhere(Member member, Situation situation) {
@@ -150,10 +149,7 @@ public final class RetireRule implements Rule.Repair {
         int replicas = shard.filledSeats().size() - 1;
         for (Seat seat : Removal.surplus(shard, situation)) {
             replicas--;
-            Optional<String> needed =
-                    replicas < situation.spec().writeConditions().neededReplicas()
-                            ? Optional.of("min-replicas-to-write is at most " + replicas)
-                            : Optional.empty();
+            Optional<String> needed = obstacleToWriteWith(replicas, shard, situation);
             for (Member victim : seat.standing()) {
                 Optional<String> obstacle = Removal.obstacle(victim, situation)
                         .or(() -> needed)
@@ -164,6 +160,18 @@ public final class RetireRule implements Rule.Repair {
                 }
             }
         }
+    }
+
+    /** Returns what has to come before a shard takes writes with so many replicas. */
+    private static Optional<String> obstacleToWriteWith(int replicas, Shard shard, Situation situation) {
+        long running = situation
+                .primaryOf(shard)
+                .flatMap(situation.inputs().directives()::written)
+                .map(noted -> WriteConditions.neededReplicas(noted.values()))
+                .orElse(0L);
+        return replicas < Math.max(running, situation.spec().writeConditions().neededReplicas())
+                ? Optional.of("min-replicas-to-write is at most " + replicas)
+                : Optional.empty();
     }
 
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {
@@ -256,7 +264,7 @@ public final class RetireRule implements Rule.Repair {
         if (hasOnlyCopy(shard, old, owner, situation)) {
             return Optional.of("another replica of " + owner.name() + " is in sync");
         }
-        if (shard.filledSeats().size() < situation.spec().membersPerShard()) {
+        if (Removal.missingSeats(shard, situation) > 0) {
             return Optional.of("shard " + shard.id().index() + " has all its pods");
         }
         return keepers(shard, situation).stream()

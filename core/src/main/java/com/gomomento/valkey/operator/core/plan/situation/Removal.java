@@ -59,6 +59,17 @@ public final class Removal {
         return List.copyOf(leaving);
     }
 
+    /**
+     * Returns how many filled seats a shard lacks, or a negative number if it has too many. It keeps those of the spec, and any further ones
+     * that it has and that its writes need.
+     */
+    public static int missingSeats(Shard shard, Situation situation) {
+        long needed = situation.formed() ? situation.spec().writeConditions().neededReplicas() : 0;
+        int replicas = (int) Math.min(needed, shard.seats().size() - 1L);
+        return Math.max(situation.spec().membersPerShard(), replicas + 1)
+                - shard.filledSeats().size();
+    }
+
     /** True if another remaining seat has its member on the same Kubernetes node, so that both would be lost together. */
     private static boolean sharesMachine(Seat seat, List<Seat> rest) {
         return rest.stream()

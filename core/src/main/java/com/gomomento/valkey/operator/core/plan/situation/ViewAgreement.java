@@ -150,7 +150,7 @@ public final class ViewAgreement {
         if (dispute.isPresent()) {
             return dispute;
         }
-        if (shard.filledSeats().size() < situation.spec().membersPerShard()) {
+        if (Removal.missingSeats(shard, situation) > 0) {
             return Optional.of("shard " + shard.id().index() + " has all its pods");
         }
         return shard.filledSeats().stream()

@@ -8,14 +8,13 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
-import com.gomomento.valkey.operator.core.plan.situation.Seat;
+import com.gomomento.valkey.operator.core.plan.situation.Removal;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.port.Journal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 
 /** Tells what is wrong with one member, with Kubernetes' and the server's own words. */
@@ -102,10 +101,9 @@ final class MemberDiagnosis {
     /** True if another member takes, or has taken, the place of a lost one. A surplus member gets no successor. */
     private static boolean missed(Member member, Situation situation) {
         Shard shard = situation.shardOf(member);
-        List<Seat> filled = shard.filledSeats();
         return shard.wanted()
-                && (filled.size() < situation.spec().membersPerShard()
-                        || filled.stream().anyMatch(seat -> seat.ordinal() == member.ordinal()));
+                && (Removal.missingSeats(shard, situation) > 0
+                        || shard.filledSeats().stream().anyMatch(seat -> seat.ordinal() == member.ordinal()));
     }
 
     /**

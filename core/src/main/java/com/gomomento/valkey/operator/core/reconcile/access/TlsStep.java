@@ -95,7 +95,7 @@ final class TlsStep {
         if (secret instanceof Examination.Sound wanted && (named || mounted.isEmpty())) {
             MountedCertificates goal = Renewal.first(wanted, now);
             Renewal.Uptake some = lagging.equals(members) ? Renewal.Uptake.NONE : Renewal.Uptake.SOME;
-            next = Optional.of(renewal.filter(_ -> !members.isEmpty())
+            next = Optional.of(renewal.filter(files -> !members.isEmpty() && !isCorrection(files, wanted, members))
                     .map(files -> files.next(wanted, lagging.isEmpty() ? Renewal.Uptake.ALL : some, now))
                     .orElse(goal));
             unfinished = !next.equals(Optional.of(goal));
@@ -121,6 +121,16 @@ final class TlsStep {
                 checks.values().stream().map(check -> check.served().expiry()).min(Comparator.naturalOrder()),
                 renewal.flatMap(this::firstToExpire),
                 renewal.filter(TlsStep::isServerOnly).isPresent());
+    }
+
+    /** True if no pod has used the mounted files, and the servers of v0.6 have the wanted certificate. The Secret was wrong at the adoption. */
+    private boolean isCorrection(Renewal files, Examination.Sound wanted, Set<NodeName> members) {
+        if (files.proven().serial().equals(wanted.serial()) || !members.stream().allMatch(facts::isAdopted)) {
+            return false;
+        }
+        List<NodeName> one = facts.servers().keySet().stream().limit(1).toList();
+        return port.handshake(context.targets(one)).values().stream()
+                .anyMatch(served -> served.serial().equals(wanted.serial()));
     }
 
     /** Returns the validity of the served certificate that expires first. It reads the files, because a handshake does not show the root CA. */

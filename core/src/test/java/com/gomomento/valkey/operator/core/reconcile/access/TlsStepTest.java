@@ -181,6 +181,18 @@ class TlsStepTest implements TlsPort {
         assertThat(cluster.mounted.orElseThrow().proven().certificate()).isEqualTo("old/a");
     }
 
+    @Test
+    void aCaThatNoServerOfV06HasCanBeCorrected() {
+        cluster.scene.nodes.forEach(
+                node -> node.annotations = Optional.of(Scene.sorted(Map.of(Markers.ADOPTED, "v0.6"))));
+        TlsFiles served = issue("new", "b");
+        loaded.replaceAll((_, _) -> served);
+
+        steps(3);
+
+        assertThat(cluster.mounted.orElseThrow().proven().certificate()).isEqualTo("new/b");
+    }
+
     private AccessReport steps(int count) {
         for (int i = 1; i < count; i++) {
             cluster.step();

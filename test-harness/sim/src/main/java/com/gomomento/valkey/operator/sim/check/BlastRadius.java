@@ -139,7 +139,7 @@ public final class BlastRadius extends Invariant {
 
     @Override
     public void ending(Roster.Instance instance) {
-        if (!instance.server().serves().isEmpty()) {
+        if (!instance.server().serves().isEmpty() && !deletedByOperator.contains(instance.podUid())) {
             servedUntil.put(instance, truth().timeline().nowMillis());
         }
         // The operator need not wait for the effects of a fault, or of a user who deletes a pod.
@@ -303,6 +303,8 @@ public final class BlastRadius extends Invariant {
         servedUntil.values().removeIf(ended -> truth().timeline().nowMillis() - ended > IN_FLIGHT_MILLIS);
         long serving = servedUntil.keySet().stream()
                 .filter(ended -> ended.clusterUid().equals(process.clusterUid()))
+                .filter(ended -> truth().roster().existing(ended.clusterUid()).stream()
+                        .noneMatch(next -> next.shard().equals(ended.shard()) && owns(next)))
                 .count();
         long owners = serving;
         for (Roster.Instance other : truth().roster().existing(process.clusterUid())) {

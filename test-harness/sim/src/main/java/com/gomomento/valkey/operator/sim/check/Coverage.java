@@ -10,6 +10,7 @@ public final class Coverage extends Invariant {
 
     private SlotSet before = SlotSet.EMPTY;
     private boolean struck;
+    private boolean revealsAGap;
 
     /** Checks the world that {@code truth} shows. */
     public Coverage(Truth truth) {
@@ -23,6 +24,7 @@ public final class Coverage extends Invariant {
                 .find(server.id())
                 .map(process -> truth().served(process.clusterUid()))
                 .orElse(SlotSet.EMPTY);
+        revealsAGap = revealsAGap(action, server);
     }
 
     /**
@@ -49,7 +51,7 @@ public final class Coverage extends Invariant {
             }
             SlotSet now = truth().served(process.clusterUid());
             check(
-                    struck || revealsAGap(action, server) || now.containsAll(before),
+                    struck || revealsAGap || now.containsAll(before),
                     action.key() + " took slots " + before.minus(now) + " out of service");
         });
     }
@@ -58,6 +60,11 @@ public final class Coverage extends Invariant {
     private boolean revealsAGap(ValkeyAction action, Server server) {
         return action instanceof ValkeyAction.Forget forget
                 && "yes".equals(server.directives().get("cluster-require-full-coverage"))
-                && (!before.equals(SlotSet.ALL) || forget.forgotten().equals(Start.PLACEHOLDER));
+                && (server.report()
+                                .view()
+                                .of(forget.forgotten())
+                                .filter(line -> !before.containsAll(line.slots()))
+                                .isPresent()
+                        || forget.forgotten().equals(Start.PLACEHOLDER));
     }
 }

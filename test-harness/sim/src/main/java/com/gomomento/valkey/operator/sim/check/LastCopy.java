@@ -105,6 +105,7 @@ public final class LastCopy extends Invariant {
     private boolean isBackTooLate(Roster.Instance process, Roster.Instance owner) {
         return lastAwayMillis.getOrDefault(process.server().id(), Long.MIN_VALUE)
                         > truth().timeline().nowMillis() - UNSEEN_MILLIS
+                && process.server().report().self().primary().isPresent()
                 && owner.server().report().view().knows(Start.PLACEHOLDER);
     }
 
@@ -121,7 +122,7 @@ public final class LastCopy extends Invariant {
         long members = processes.stream()
                 .filter(process -> process.shard().equals(owner.shard()))
                 .count();
-        return members == 1 && !givenUp.contains(owner.podUid()) ? 1 : COPIES;
+        return members == 1 && !(givenUp.contains(owner.podUid()) && truth().isIsolated(owner)) ? 1 : COPIES;
     }
 
     private static Optional<Roster.Instance> newestOwner(List<Roster.Instance> processes, int slot) {

@@ -42,7 +42,7 @@ public final class TakeoverEvidence extends Invariant {
                         primary.isPresent()
                                 && (server.inSyncWith(primary.get().server())
                                         || isReplica(primary.get())
-                                        || !server.report().self().primary().equals(Optional.of(failover.primary()))
+                                        || followsSuccessorOf(primary.get(), server)
                                         || primary.get().server().hasEnded()),
                         failover.node() + " is told to take over, but is not in sync with its primary");
             case TAKEOVER -> {
@@ -96,5 +96,15 @@ public final class TakeoverEvidence extends Invariant {
                             || other.server().keys().equals(taker.server().keys()),
                     taker + " is told to take over, but " + other + " has more data");
         }
+    }
+
+    private boolean followsSuccessorOf(Roster.Instance primary, Server replica) {
+        return replica.report()
+                .self()
+                .primary()
+                .flatMap(truth().roster()::find)
+                .filter(next -> next.shard().equals(primary.shard())
+                        && next.server().configEpoch() > primary.server().configEpoch())
+                .isPresent();
     }
 }

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * <p>Invariants: S25.
  */
 public final class AnnounceRule implements Rule.Repair {
-    private static final String BY_NAME = "hostname";
+
     private static final Duration GOSSIP_POLL = Duration.ofMillis(200);
 
     @Override
@@ -69,7 +69,7 @@ public final class AnnounceRule implements Rule.Repair {
     private static void withdraw(Member member, Situation situation, Draft draft) {
         if (hasOutsideName(member)) {
             set(member, new TreeMap<>(insideAddress(member, situation)), draft);
-        } else if (BY_NAME.equals(told(member).get(Announcement.TYPE))
+        } else if (Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE))
                 && situation.spec().tls().isEmpty()) {
             set(member, changes(member, inside(situation).apply(member)), draft);
         }
@@ -100,12 +100,12 @@ public final class AnnounceRule implements Rule.Repair {
                 .filter(_ -> allUseNames && told(member).containsKey(portDirective(situation)))
                 .map(port -> Map.of(
                         Announcement.TYPE,
-                        BY_NAME,
+                        Announcement.BY_NAME,
                         Announcement.HOSTNAME,
                         member.name() + "." + service.announced(),
                         portDirective(situation),
                         port.toString()))
-                .orElse(Map.of(Announcement.TYPE, BY_NAME));
+                .orElse(Map.of(Announcement.TYPE, Announcement.BY_NAME));
     }
 
     /** True if all servers redirect by hostname. A silent primary may have missed that change, so it is waited for until a port is announced. */
@@ -118,7 +118,8 @@ public final class AnnounceRule implements Rule.Repair {
                 .anyMatch(member -> member.silent() && mayOwnSlots(member, situation));
         return (begun || !silentPrimary)
                 && situation.live().stream()
-                        .allMatch(member -> BY_NAME.equals(told(member).get(Announcement.TYPE)));
+                        .allMatch(member ->
+                                Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE)));
     }
 
     /** No peer may know the slots yet of a server that has just started from a volume. */
@@ -133,7 +134,7 @@ public final class AnnounceRule implements Rule.Repair {
         return member -> {
             Map<String, String> wanted = new TreeMap<>(insideAddress(member, situation));
             if (!keepsType) {
-                wanted.put(Announcement.TYPE, "ip");
+                wanted.put(Announcement.TYPE, Announcement.BY_ADDRESS);
             }
             return wanted;
         };

@@ -7,6 +7,9 @@ public final class Announcement {
     /** Whether clients are sent to an {@code ip} or a {@code hostname}. */
     public static final String TYPE = "cluster-preferred-endpoint-type";
 
+    public static final String BY_NAME = "hostname";
+    public static final String BY_ADDRESS = "ip";
+
     public static final String HOSTNAME = "cluster-announce-hostname";
 
     /** The port for clients; 0 for the one on which the server listens. Servers before 9.0 don't have it. */

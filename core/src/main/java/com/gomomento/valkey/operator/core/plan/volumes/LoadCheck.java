@@ -115,7 +115,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
             changes.put("maxmemory", Long.toString(room(member, server, situation)));
         }
         // Its peers may announce outside ports, which don't work with their addresses.
-        if ("ip".equals(server.directives().get(Announcement.TYPE))
+        if (Announcement.BY_ADDRESS.equals(server.directives().get(Announcement.TYPE))
                 && situation
                         .cluster()
                         .kubernetes()
@@ -123,7 +123,7 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
                         .service(ServiceName.EXTERNAL)
                         .filter(service -> !service.announced().isEmpty())
                         .isPresent()) {
-            changes.put(Announcement.TYPE, "hostname");
+            changes.put(Announcement.TYPE, Announcement.BY_NAME);
         }
         return changes.isEmpty()
                 ? Optional.empty()

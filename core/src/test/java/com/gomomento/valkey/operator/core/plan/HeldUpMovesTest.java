@@ -186,6 +186,49 @@ class HeldUpMovesTest {
             assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);
         }
 
+        @Test
+        void goesKeyByKeyWithSeveralDatabases() {
+            leaving.directives.put("cluster-databases", "4");
+            assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);
+        }
+
+        @Test
+        void goesKeyByKeyFromValkey900() {
+            from.version = "9.0.0";
+            assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);
+        }
+
+        @Test
+        void goesKeyByKeyWhileTheSourceMayHaveIoThreads() {
+            assertThat(methodWithThreads("1", "io-threads 1")).isEqualTo(MoveSlots.Method.ATOMIC);
+            assertThat(List.of(
+                            methodWithThreads("2", "io-threads 1"),
+                            methodWithThreads("1", "io-threads 2"),
+                            methodWithThreads("1", "?io-threads 1")))
+                    .containsOnly(MoveSlots.Method.KEY_BY_KEY);
+        }
+
+        private MoveSlots.Method methodWithThreads(String inSpec, String onPod) {
+            leaving.directives.put("io-threads", inSpec);
+            leaving.nodes.forEach(node -> node.directives = Optional.of("io-threads 1\n"));
+            from.directives = Optional.of(onPod + "\n");
+            return only(leaving.plan(), MoveSlots.class).method();
+        }
+
+        @Test
+        void holdsIoThreadsBackWhileItRuns() {
+            leaving.directives.put("io-threads", "2");
+            leaving.nodes.forEach(node -> node.directives = Optional.of("io-threads 2\n"));
+            from.directives = Optional.of("?io-threads\n");
+            assertThat(Plans.actions(leaving.plan(), ValkeyAction.SetDirectives.class))
+                    .hasSize(1);
+
+            from.migrations =
+                    List.of(new SlotMigration(true, from.slots.first(1), from.id, to.id, true, "snapshotting", ""));
+            assertThat(Plans.actions(leaving.plan(), ValkeyAction.SetDirectives.class))
+                    .isEmpty();
+        }
+
         /** While clients write much, the fewer slots there are in a move, the likelier it is to get through. */
         @Test
         void isTriedWithHalfOfTheSlotsAndThenWithMoreAgain() {

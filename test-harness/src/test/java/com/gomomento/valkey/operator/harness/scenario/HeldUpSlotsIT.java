@@ -135,6 +135,25 @@ class HeldUpSlotsIT {
         assertKeysOfOpenSlot(cluster, 2);
     }
 
+    /** An atomic migration would lose some of the writes now and then. */
+    @ParameterizedTest
+    @ValueSource(strings = {"io-threads", "cluster-databases"})
+    void slotsMoveKeyByKeyWithTwoOf(String directive, Scenario scenario) throws IOException {
+        String config = scenario.config("own", scenario.image(Scenario.SERVER_VERSION), Map.of(directive, "2"));
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(Manifests.cluster(config, 1, 0));
+        scenario.check(cluster).settled(SCALING);
+
+        try (Writer writer = cluster.startWriter()) {
+            cluster.patch(Map.of("shards", 2));
+            scenario.check(cluster).settled(SCALING);
+            writer.stop();
+            writer.assertNothingLost();
+        }
+
+        assertThat(ask(cluster.member(0, true), "CLUSTER", "GETSLOTMIGRATIONS").items())
+                .isEmpty();
+    }
+
     /** Valkey 8 moves slots key by key, and each such move is a write. */
     @Test
     void aShardKeepsTheReplicasThatItsWritesNeed(Scenario scenario) throws IOException {
@@ -156,7 +175,15 @@ class HeldUpSlotsIT {
         cluster.awaitMessage("once min-replicas-to-write is at most 0", TELLING);
         assertThat(ask(cluster.member(0, true), "SET", "still", "written")).isEqualTo(OK);
 
-        scenario.change(ValkeyKind.CONFIG, config, Map.of("valkey", Map.of("min-replicas-to-write", "0")));
+        Pod held = cluster.member(0, false);
+        scenario.faults().kill(held);
+        Patience.until(
+                SCALING,
+                "a new replica",
+                () -> !cluster.podNames().contains(held.getMetadata().getName())
+                        && cluster.podNames().size() == 2);
+        // Without the directive, the servers need a rolling update.
+        cluster.patch(Map.of("configRef", scenario.config("plain", scenario.image("8.1.1"), Map.of())));
         scenario.check(cluster).settled(SCALING);
         canaries.assertAll();
     }

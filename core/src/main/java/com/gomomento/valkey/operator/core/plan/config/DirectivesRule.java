@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.config;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
+import com.gomomento.valkey.operator.core.observe.SlotMigration;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer;
 import com.gomomento.valkey.operator.core.plan.Ledger.DirectivesAnswer.Verdict;
@@ -88,6 +89,8 @@ public final class DirectivesRule implements Rule.Change {
                     config.taken(member, change).isPresent() ? Optional.empty() : refusal(change, config);
             if (no.isPresent()) {
                 tellRefusal(member, no.get(), config, draft);
+            } else if (endangersMigration(member, change)) {
+                draft.waitUntil("the slots of " + member.name() + " have moved");
             } else if (member.live() && (spoken || !asked)) {
                 asked = true;
                 set(member, change, config, draft);
@@ -164,6 +167,13 @@ public final class DirectivesRule implements Rule.Change {
                     }
                 }));
         return words;
+    }
+
+    private static boolean endangersMigration(Member member, SortedMap<String, String> change) {
+        return Directives.of(change).mayUseIoThreads()
+                && member.answer().stream()
+                        .flatMap(answer -> answer.migrations().stream())
+                        .anyMatch(SlotMigration::active);
     }
 
     private static boolean changesMemory(Member member, RunningDirectives config) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 public record Directives(SortedMap<String, String> values, SortedSet<String> doubtful) {
 
     private static final char DOUBT = '?';
+    private static final String IO_THREADS = "io-threads";
 
     /** A comment for the server. It names the listed module that the next line loads. */
     private static final String MODULE = "# module ";
@@ -48,6 +49,12 @@ public record Directives(SortedMap<String, String> values, SortedSet<String> dou
         SortedSet<String> doubts = new TreeSet<>(doubtful);
         doubts.addAll(names);
         return new Directives(values, doubts);
+    }
+
+    /** True if the server may have I/O threads. An atomic migration from such a server can report success and lose writes. */
+    public boolean mayUseIoThreads() {
+        return doubtful.contains(IO_THREADS)
+                || !values.getOrDefault(IO_THREADS, "1").equals("1");
     }
 
     /** Returns the text for the pod's annotation, a line for each directive. */

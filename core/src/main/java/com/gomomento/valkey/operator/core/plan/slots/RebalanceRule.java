@@ -1,9 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.slots;
 
-import com.gomomento.valkey.operator.core.directive.ModuleLine;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.NodeId;
-import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
@@ -63,8 +61,6 @@ public final class RebalanceRule implements Rule.Change {
 
     /** The polling interval while moves are blocked by something that waiting does not fix. */
     private static final Duration BLOCKED_POLL = Duration.ofMillis(500);
-
-    private static final ServerVersion ATOMIC_SINCE = new ServerVersion(9, 0, 0);
 
     @Override
     public void apply(Situation situation, Draft draft) {
@@ -184,7 +180,7 @@ public final class RebalanceRule implements Rule.Change {
         }
         Member source = from.member().get();
         Member target = to.member().get();
-        Method method = method(source, target, situation);
+        Method method = MoveMethod.between(source, target, situation);
         boolean failed = method == Method.ATOMIC
                 ? FailedMoves.mustWait(source, target, situation, draft)
                 : HarmfulMoves.mustWait(source, situation, draft);
@@ -371,23 +367,5 @@ public final class RebalanceRule implements Rule.Change {
     private static boolean cannotStart(Shard shard) {
         return shard.standing().stream()
                 .anyMatch(member -> member.pod().flatMap(PodView::trouble).isPresent());
-    }
-
-    /** Chooses atomic migration if both ends support it. A server with a module that has not opted in refuses it, but says so only when asked. */
-    private static Method method(Member source, Member target, Situation situation) {
-        boolean modules = !ModuleLine.in(situation.spec().server().directives()).isEmpty()
-                || Stream.of(source, target)
-                        .flatMap(end -> situation.inputs().directives().written(end).stream())
-                        .anyMatch(running -> !ModuleLine.in(running.values()).isEmpty())
-                || Stream.concat(
-                                situation.ledger().refusals().values().stream().map(Ledger.Refusal::reason),
-                                FailedMoves.lastFailure(source, target).stream())
-                        .anyMatch(words -> words.contains("support atomic slot migration"));
-        boolean atomic = atomic(source) && atomic(target) && !modules;
-        return atomic ? Method.ATOMIC : Method.KEY_BY_KEY;
-    }
-
-    private static boolean atomic(Member member) {
-        return ServerVersion.parse(member.answer().orElseThrow().version()).compareTo(ATOMIC_SINCE) >= 0;
     }
 }

@@ -159,7 +159,7 @@ final class Destination implements AutoCloseable {
     synchronized void empty() {
         leaveImportMode();
         target.flushKeys("FLUSHALL", 0);
-        target.sendToAll(0, words("FUNCTION", "FLUSH", "SYNC"));
+        target.flushFunctions();
         target.await();
     }
 

@@ -148,10 +148,11 @@ final class Replayer {
             case "LOAD" -> load(target, command.word(command.size() - 1));
             case "RESTORE" -> {
                 if (command.keyword(3).equals("FLUSH")) {
-                    target.sendToAll(0, words("FUNCTION", "FLUSH"));
+                    target.flushFunctions();
                 }
                 Entry.Function.ofDump(command.word(2)).forEach(library -> load(target, library.code()));
             }
+            case "FLUSH" -> target.flushFunctions();
             case "DELETE" -> {
                 for (int slot : oneSlotOfEachPrimary(SlotSet.ALL)) {
                     if (target.ask(slot, 0, command.words()) instanceof Reply.Rejected(String line)

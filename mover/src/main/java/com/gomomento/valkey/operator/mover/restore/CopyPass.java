@@ -73,7 +73,7 @@ final class CopyPass implements FileScan.Visitor {
         // An earlier attempt with append-only files may have left it on. Valkey 8.0 refuses this.
         target.askAll(words("CONFIG", "SET", "import-mode", "no"));
         target.flushKeys("FLUSHALL", 0);
-        target.sendToAll(0, words("FUNCTION", "FLUSH"));
+        target.flushFunctions();
     }
 
     private void load(Entry.Function library) {

@@ -196,6 +196,11 @@ public final class Target implements AutoCloseable {
         }
     }
 
+    /** Deletes all functions. Valkey 8.1.1 can crash if it loads a library while another thread frees the old ones (valkey#1826). */
+    public void flushFunctions() {
+        sendToAll(0, RespWriter.words("FUNCTION", "FLUSH", "SYNC"));
+    }
+
     /** Returns how many keys were found to exist already. It is complete after {@link #await}. */
     public long takenKeys() {
         return pipelines.stream().mapToLong(Pipeline::takenKeys).sum();

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,6 +116,26 @@ class WriteCommandsIT {
                 .isEmpty();
         assertThat(refusals).containsExactlyInAnyOrder(refused == null ? new String[0] : refused.split(" ", -1));
         ground.assertSame(source, target);
+    }
+
+    /** Valkey 8.1.1 can crash if it loads a library while another thread frees the old ones. */
+    @Test
+    void functionsAreNeverFreedInTheBackground() {
+        ImportSide source = ground.redis("NEWEST");
+        MoverCluster target = MoverCluster.standalone(ground.servers(), Release.V8_1, 0);
+        Mover mover = ground.follow(ground.task(source, ImportGround.TO_FOLLOW, target));
+
+        for (int i = 0; i < 100; i++) {
+            source.callAll(
+                    "FUNCTION",
+                    "LOAD",
+                    "#!lua name=l%d\nredis.register_function('f%d', function() end)".formatted(i, i));
+        }
+        source.call("FUNCTION FLUSH ASYNC");
+        ground.cutOver(mover);
+
+        assertThat(ground.client(target).info("memory", "number_of_libraries")).containsOnly("0");
+        assertThat(ground.client(target).info("memory", "lazyfreed_objects")).containsOnly("0");
     }
 
     /** Runs the import in this process, because it is started again after each refusal. */

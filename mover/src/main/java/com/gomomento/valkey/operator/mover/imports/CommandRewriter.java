@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.imports;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -24,7 +25,8 @@ final class CommandRewriter {
             case "XADD", "XTRIM" -> withPlainTrimming(command);
             case "XDELEX" -> asXdel(command);
             case "HGETDEL" -> withArguments("HDEL", command, 4);
-            case "HSETEX" -> target.has("HSETEX") ? command : asHset(command);
+            case "HSETEX" -> target.has("HSETEX") ? withFieldsLast(command, 2) : asHset(withFieldsLast(command, 2));
+            case "HPEXPIREAT" -> withFieldsLast(command, 1);
             default -> command;
         };
     }
@@ -79,6 +81,19 @@ final class CommandRewriter {
             }
         }
         return Command.of(words);
+    }
+
+    /** Redis takes options after the fields, too, and replicates them there. */
+    private static Command withFieldsLast(Command command, int wordsPerField) {
+        for (int at = 2; at < command.size(); at++) {
+            if (command.keyword(at).equals("FIELDS")) {
+                List<byte[]> words = new ArrayList<>(command.from(0));
+                long options = command.size() - (at + 2 + wordsPerField * command.number(at + 1));
+                Collections.rotate(words.subList(at, words.size()), (int) Math.max(0, options));
+                return Command.of(words);
+            }
+        }
+        return command;
     }
 
     /** Redis replicates {@code HINCRBYFLOAT} as {@code HSETEX} with {@code KEEPTTL}. On a server without that command, no field has a TTL to keep. */

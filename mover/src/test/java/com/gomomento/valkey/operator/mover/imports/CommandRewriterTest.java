@@ -25,10 +25,21 @@ class CommandRewriterTest {
             XTRIM s MINID 5 KEEPREF                       | XTRIM s MINID 5
             HSETEX h KEEPTTL FIELDS 1 FNX 2.5             | HSET h FNX 2.5
             HSETEX h PXAT 5 FIELDS 1 a 1                  | HSETEX h PXAT 5 FIELDS 1 a 1
-            HSETEX h FIELDS 1 a 1 PXAT 5                  | HSETEX h FIELDS 1 a 1 PXAT 5
             XDELEX ids IDS 2 1-1 2-1 KEEPREF              | XDEL ids 1-1 2-1
             """)
     void onlyOptionsAreLeftOut(String sent, String repeated) {
+        assertThat(plain(sent)).isEqualTo(repeated);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            HSETEX h FIELDS 1 a 1 PXAT 5             | HSETEX h PXAT 5 FIELDS 1 a 1
+            HSETEX FIELDS FIELDS 1 FIELDS 1 PXAT 5   | HSETEX FIELDS PXAT 5 FIELDS 1 FIELDS 1
+            HSETEX h FIELDS 1 a 2.5 KEEPTTL          | HSET h a 2.5
+            HPEXPIREAT h 5 FIELDS 2 a NX NX          | HPEXPIREAT h 5 NX FIELDS 2 a NX
+            HPEXPIREAT h 5 NX FIELDS 1 a             | HPEXPIREAT h 5 NX FIELDS 1 a
+            """)
+    void optionsAfterTheFieldsGoBeforeThem(String sent, String repeated) {
         assertThat(plain(sent)).isEqualTo(repeated);
     }
 

@@ -151,6 +151,28 @@ class ModulesTest {
     }
 
     @Test
+    void inADowngradeOnlyAStrictReplicaThatHasSkippedNothingTakesOver() {
+        allowed = "json";
+        scene.release = Optional.of("9.0.3");
+        SceneNode successor = successorOfThePrimary();
+        scene.nodes.forEach(node -> node.modules = successor.modules);
+        replica.version = "9.0.3";
+        successor.version = "9.0.3";
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
+        assertThat(actions(plan(), ValkeyAction.SetDirectives.class))
+                .extracting(ValkeyAction::node)
+                .containsExactlyInAnyOrder(replica.name, successor.name);
+
+        scene.nodes.forEach(node -> node.tells.put(ServerConfig.ON_FAILED_COMMAND, ModuleFit.STRICT));
+        successor.modules = Optional.of(new LoadedModules(new TreeSet<>(), 1));
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).isEmpty();
+        assertThat(plan().status().message()).contains("which runs a newer version");
+
+        successor.modules = replica.modules;
+        assertThat(actions(plan(), ValkeyAction.Failover.class)).hasSize(1);
+    }
+
+    @Test
     void theListOfTheLastSpecStandsForVolumesWhosePodsAreAllGone() {
         wish(JSON);
         Optional<ClusterSpec> before = Optional.of(scene.spec());

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 /**
  * Gap: a server lacks a module that its ValkeyImage lists, or that another server of its shard has.
  *
- * <p>Action: report it. While a replica lacks a module of its shard, let it end at the first command that it can't apply, so that it
- * never passes for a whole copy.
+ * <p>Action: report it. While a replica lacks a module of its shard, or has been downgraded before its primary, let it end at the first
+ * command that it can't apply, so that it never passes for a whole copy.
  *
  * <p>Evidence: the modules that each server reports.
  *
@@ -81,7 +81,8 @@ public final class ModulesRule implements Rule.Repair {
 
     private static void tellLack(Member member, Member owner, Situation situation, Draft draft) {
         // An outdated member is about to be replaced.
-        if (ModuleFit.lacking(member, owner).isEmpty() || !situation.inputs().isUpToDate(member)) {
+        if (!ModuleFit.mayLackCommands(member, owner, situation)
+                || !situation.inputs().isUpToDate(member)) {
             return;
         }
         Optional<String> needed = ModuleFit.stillNeeded(member, owner, situation);
@@ -92,12 +93,17 @@ public final class ModulesRule implements Rule.Repair {
                             + owner.name()
                             + " has loaded; list it in the ValkeyImage, or delete its data and annotate the ValkeyCluster with "
                             + ModuleDrops.ANNOTATION + "=" + needed.get());
-        } else if (ModuleFit.hasSkipped(member, owner)) {
+        } else if (ModuleFit.hasSkipped(member, owner, situation)) {
             draft.because(
                     Reason.Kind.BLOCKED,
-                    "pod " + member.name() + " has skipped commands of its primary, perhaps of the module "
-                            + ModuleFit.lacking(member, owner).first()
-                            + "; stop the clients that use the module, and delete the pod");
+                    ModuleFit.lacking(member, owner).stream()
+                            .findFirst()
+                            .map(module -> "pod " + member.name()
+                                    + " has skipped commands of its primary, perhaps of the module " + module
+                                    + "; stop the clients that use the module, and delete the pod")
+                            .orElse(
+                                    "pod " + member.name()
+                                            + " has skipped commands of its primary, which runs a newer version; stop the clients that use new commands, and delete the pod"));
         }
     }
 
@@ -107,8 +113,7 @@ public final class ModulesRule implements Rule.Repair {
         if (told == null || situation.usersDirectives(pod).contains(ServerConfig.ON_FAILED_COMMAND)) {
             return;
         }
-        boolean lacks = shard.live().stream()
-                .anyMatch(other -> !ModuleFit.lacking(member, other).isEmpty());
+        boolean lacks = shard.live().stream().anyMatch(other -> ModuleFit.mayLackCommands(member, other, situation));
         // A member that does not answer may have any module.
         boolean allAlike = !lacks && shard.live().size() == shard.standing().size();
         if (lacks ? !ModuleFit.isStrict(member) : allAlike && told.equals(ModuleFit.STRICT)) {

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
 import com.gomomento.valkey.operator.core.directive.ModuleLine;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.LoadedModules;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * <p>A replica without a module ends if a full sync has data of that module, in a key or outside of keys. But it skips the module's
  * commands in silence, unless it is strict: then it ends at the first one. So a strict replica that is in sync and has skipped nothing
  * proves that its shard has no data of the module. That holds up to the last write before a failover, which it has to apply first.
+ *
+ * <p>In a downgrade, the same goes for the commands that the older release lacks.
  */
 public final class ModuleFit {
 
@@ -55,14 +58,28 @@ public final class ModuleFit {
                 .findFirst();
     }
 
-    /** True if a member lacks a module of its primary, and has skipped commands. */
-    public static boolean hasSkipped(Member member, Member owner) {
-        return !lacking(member, owner).isEmpty() && loaded(member).orElseThrow().failedCommands() > 0;
+    /** True if a member lacks a module of {@code other}, or runs the earlier minor version to which the spec goes back. */
+    public static boolean mayLackCommands(Member member, Member other, Situation situation) {
+        return !lacking(member, other).isEmpty()
+                || (loaded(member).isPresent() && isAhead(other, situation) && !isAhead(member, situation));
+    }
+
+    private static boolean isAhead(Member member, Situation situation) {
+        ServerVersion wanted = situation.spec().server().version();
+        return member.version()
+                .filter(runs -> runs.major() == wanted.major() && runs.minor() > wanted.minor())
+                .isPresent();
+    }
+
+    /** True if a member may lack commands of its primary, and has skipped some. */
+    public static boolean hasSkipped(Member member, Member owner, Situation situation) {
+        return loaded(member).filter(own -> own.failedCommands() > 0).isPresent()
+                && mayLackCommands(member, owner, situation);
     }
 
     /** Returns what a member lacks to take the place of its primary or of another replica, as a clause. */
     public static Optional<String> obstacle(Member member, Member owner, Situation situation) {
-        if (hasSkipped(member, owner)) {
+        if (hasSkipped(member, owner, situation)) {
             return Optional.of(member.name() + " has all data of " + owner.name());
         }
         // Any whole copy is better than none.
@@ -79,7 +96,7 @@ public final class ModuleFit {
         if (module.isPresent()) {
             return Optional.of(member.name() + " has the module " + module.get());
         }
-        return lacking(member, owner).isEmpty() || isStrict(member)
+        return !mayLackCommands(member, owner, situation) || isStrict(member)
                 ? Optional.empty()
                 : Optional.of(member.name() + " runs with " + ServerConfig.ON_FAILED_COMMAND + " " + STRICT);
     }

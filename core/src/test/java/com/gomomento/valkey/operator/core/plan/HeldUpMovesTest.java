@@ -193,6 +193,12 @@ class HeldUpMovesTest {
         }
 
         @Test
+        void goesKeyByKeyWithoutThePreamble() {
+            leaving.directives.put("aof-use-rdb-preamble", "no");
+            assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);
+        }
+
+        @Test
         void goesKeyByKeyFromValkey900() {
             from.version = "9.0.0";
             assertThat(only(leaving.plan(), MoveSlots.class).method()).isEqualTo(MoveSlots.Method.KEY_BY_KEY);

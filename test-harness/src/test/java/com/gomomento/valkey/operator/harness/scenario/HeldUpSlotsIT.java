@@ -145,7 +145,8 @@ class HeldUpSlotsIT {
 
         try (Writer writer = cluster.startWriter()) {
             cluster.patch(Map.of("shards", 2));
-            scenario.check(cluster).settled(SCALING);
+            // With I/O threads and a tenth of a CPU, the move takes about three minutes.
+            scenario.check(cluster).settled(SCALING.multipliedBy(4));
             writer.stop();
             writer.assertNothingLost();
         }

@@ -35,11 +35,15 @@ final class MoveMethod {
                         .orElse(true);
     }
 
-    /** With several databases, the target of an atomic migration applies writes for database 0 to the last database of the snapshot. */
+    /**
+     * With several databases, the target of an atomic migration applies writes for database 0 to the last database of the snapshot. Without the
+     * preamble, a rewrite of its append-only file leaves out the keys that have arrived.
+     */
     private static boolean allowsAtomic(Directives directives) {
         return ModuleLine.in(directives.values()).isEmpty()
                 && !directives.mayUseIoThreads()
-                && directives.values().getOrDefault("cluster-databases", "1").equals("1");
+                && directives.values().getOrDefault("cluster-databases", "1").equals("1")
+                && !"no".equals(directives.values().get("aof-use-rdb-preamble"));
     }
 
     /** A server with a module that has not opted in refuses atomic migration, but says so only when asked. */

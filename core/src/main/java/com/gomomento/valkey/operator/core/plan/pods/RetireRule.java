@@ -24,6 +24,7 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Gap: a pod or ValkeyNode is left of a member that is lost, replaced or surplus.
@@ -176,6 +177,11 @@ public final class RetireRule implements Rule.Repair {
 
     private static void retireReplaced(Shard shard, Situation situation, Draft draft) {
         for (Seat seat : shard.seats()) {
+            Optional<Member> inTheWay = tooOldToShare(seat, shard, situation);
+            if (inTheWay.isPresent()) {
+                removeOutOfSync(inTheWay.get(), draft);
+                continue;
+            }
             for (Member old : seat.replaced()) {
                 Member successor = successor(old, seat, situation);
                 Optional<String> obstacle =
@@ -191,6 +197,27 @@ public final class RetireRule implements Rule.Repair {
                 }
             }
         }
+    }
+
+    /**
+     * Returns the member that has to leave a shared seat whose keeper is outdated and can't read its primary. That replacement would never end,
+     * and so would hold up the rolling update that mends it. Of the members that are too old, the one with the least data goes.
+     */
+    private static Optional<Member> tooOldToShare(Seat seat, Shard shard, Situation situation) {
+        Optional<Member> primary = situation.primaryOf(shard).filter(Member::serves);
+        if (seat.replaced().isEmpty()
+                || primary.isEmpty()
+                || situation.inputs().hasCurrentTemplate(Removal.keeper(seat))) {
+            return Optional.empty();
+        }
+        Predicate<Member> isTooOld = member -> ViewAgreement.cannotReadPrimary(member, primary.get());
+        boolean stuck = isTooOld.test(Removal.keeper(seat))
+                && seat.replaced().stream().allMatch(isTooOld.or(Member::inSync).or(primary.get()::is));
+        return seat.standing().stream()
+                .filter(member -> stuck && isTooOld.test(member))
+                .min(Comparator.comparing(Member::holdsCopy)
+                        .thenComparing(member -> member.answer().orElseThrow().offset()))
+                .filter(member -> Removal.unused(member, situation));
     }
 
     /** Two operators can put three members on a seat. If the one that stays can't start, the third yields to the second, which makes room. */
@@ -215,12 +242,14 @@ public final class RetireRule implements Rule.Repair {
                 .filter(member -> ViewAgreement.beyondHelp(member, situation)
                         && Removal.obstacle(member, situation).isEmpty())
                 .findFirst()
-                .ifPresent(member -> {
-                    draft.because(
-                            Reason.Kind.PROGRESS,
-                            "removing pod " + member.name() + ", because it is out of date and can't get in sync");
-                    draft.disrupt(new KubernetesAction.DeletePod(member.pod().orElseThrow(), GRACE_SECONDS));
-                });
+                .ifPresent(member -> removeOutOfSync(member, draft));
+    }
+
+    private static void removeOutOfSync(Member member, Draft draft) {
+        draft.because(
+                Reason.Kind.PROGRESS,
+                "removing pod " + member.name() + ", because it is out of date and can't get in sync");
+        member.pod().ifPresent(pod -> draft.disrupt(new KubernetesAction.DeletePod(pod, GRACE_SECONDS)));
     }
 
     /** True if an outdated successor lacks only modules that the old member lacks, too. It is then no worse, and is itself replaced later. */

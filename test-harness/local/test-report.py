@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""test-report.py SINCE FOLDER...: prints the slowest tests and those that failed.
+"""test-report.py SINCE FOLDER...: prints the slowest tests, those that failed, and the end of one timeline.
 
 Reads the XML reports of Surefire and Failsafe below each FOLDER. Ignores reports that are older than SINCE, in seconds since
 1970. Failures come last, because CI may keep only the end of its output.
@@ -15,14 +15,16 @@ from xml.etree import ElementTree
 
 SHOWN = 20
 LINES_OF_REASON = 6
+LINES_OF_TIMELINE = 25
 
 
 class Test(NamedTuple):
-    """One test of a report, with its failures."""
+    """One test of a report, with its failures and what it has printed."""
 
     seconds: float
     name: str
     failures: list[ElementTree.Element]
+    output: str
 
 
 def reports(since: float, folders: list[str]) -> Iterator[pathlib.Path]:
@@ -46,6 +48,7 @@ def tests(path: pathlib.Path) -> Iterator[Test]:
             float(case.get("time", "0").replace(",", "")),
             case.get("classname", "").rsplit(".", 1)[-1] + "." + case.get("name", ""),
             case.findall("failure") + case.findall("error"),
+            case.findtext("system-out", ""),
         )
 
 
@@ -61,6 +64,12 @@ def explain(name: str, failure: ElementTree.Element) -> None:
         print(f"    {line.strip()[:200]}")
 
 
+def timeline(test: Test) -> list[str]:
+    """Returns the last things that happened in a scenario, and nothing for another test."""
+    history = test.output.partition("==== timeline of ")[2].partition("\n---- now: ")[0]
+    return history.splitlines()[1:][-LINES_OF_TIMELINE:]
+
+
 def main() -> None:
     """Prints nothing if no test ran, so that it can follow any tier."""
     since = float(sys.argv[1])
@@ -72,6 +81,10 @@ def main() -> None:
     for test in found[:SHOWN]:
         print(f"  {test.seconds:7.1f}  {test.name}")
     failed = [test for test in found if test.failures]
+    for test in [test for test in failed if timeline(test)][:1]:
+        print(f"The end of the timeline of {test.name}:")
+        for line in timeline(test):
+            print(f"  {line[:240]}")
     print(f"Failed tests: {len(failed)}")
     for test in failed[:SHOWN]:
         explain(test.name, test.failures[0])

@@ -114,12 +114,15 @@ test_report() {
   <testcase classname="scenario.RollIT" name="passes" time="2"/>
   <testcase classname="scenario.RollIT" name="fails" time="1"><failure message="&#10;expected: 0&#10; but was: 2">
     at scenario.RollIT.fails(RollIT.java:7)
-  </failure></testcase>
+  </failure><system-out>==== timeline of roll
+12:00 pod shop-1 is gone
+---- now: roll/shop
+status Updating</system-out></testcase>
 </testsuite>
 XML
-    report=$("$LOCAL/test-report.py" 0 "$folder" | tail -n 5 | paste -sd' ' | tr -s ' ')
-    check "the report ends with the test that failed, why and where" \
-        test "$report" = "Failed tests: 1 RollIT.fails expected: 0 but was: 2 at RollIT.java:7"
+    report=$("$LOCAL/test-report.py" 0 "$folder" | tail -n 7 | paste -sd' ' | tr -s ' ')
+    check "the report ends with the timeline of the test that failed, and with why and where it did" test "$report" = \
+        "The end of the timeline of RollIT.fails: 12:00 pod shop-1 is gone Failed tests: 1 RollIT.fails expected: 0 but was: 2 at RollIT.java:7"
     rm -r "$folder"
 }
 

@@ -33,6 +33,7 @@ import com.gomomento.valkey.operator.core.reconcile.step.Results;
 import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
 import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
+import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,6 +49,7 @@ final class ClusterStep {
     private final ValkeyPort valkey;
     private final Journal journal;
     private final Planning planning;
+    private final UndoneWrites undone;
     private final KubernetesPort.Present cluster;
     private final Instant now;
     private final Resolution resolution;
@@ -88,6 +90,7 @@ final class ClusterStep {
         this.valkey = nodes.sparing(setup.valkey());
         this.journal = setup.journal();
         this.planning = setup.planning();
+        this.undone = setup.undone();
         this.cluster = cluster;
         this.ledger = ledger;
         this.now = now;
@@ -119,6 +122,10 @@ final class ClusterStep {
 
     KubernetesPort.Present cluster() {
         return cluster;
+    }
+
+    Context context() {
+        return context;
     }
 
     Resolution resolution() {
@@ -227,6 +234,7 @@ final class ClusterStep {
                 kubernetes.backups().orElseThrow(),
                 inForce,
                 new ChangeGate(kubernetes, cluster),
+                undone,
                 actions,
                 after);
         return new Outcome(
@@ -239,7 +247,7 @@ final class ClusterStep {
     Outcome execute(Plan plan, Observation observation, boolean allowed) {
         Results results = allowed
                 ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
-                        .run(plan, plannedAt)
+                        .run(plan, plannedAt, undone)
                 : new Results(new LinkedHashMap<>());
         Ledger noted = results.noteIn(plan.ledger(), context.now());
         return new Outcome(urgent.exposeHangs(noted, observation), results.requeue(plan.requeueAfter()), false);

@@ -24,11 +24,14 @@ import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.reconcile.step.PortNeeds;
 import com.gomomento.valkey.operator.core.reconcile.step.TurningPoints;
+import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The phases of one step, in their order. {@link ClusterStep} has what each does. */
 record Phases(
@@ -37,9 +40,11 @@ record Phases(
         Journal journal,
         ZoneSpread defaultZoneSpread,
         Planning planning,
+        UndoneWrites undone,
         Optional<Inquiries> inquiries) {
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
+    private static final Duration TURN_POLL = Duration.ofMillis(500);
 
     /**
      * Takes one step. A comment says why each write before the plan can't wait for it.
@@ -92,7 +97,8 @@ record Phases(
         if (!plan.status().loss().equals(cluster.published().flatMap(ClusterStatus::loss))) {
             // A repair or retention removes the evidence of lost data, so neither runs before the status has the loss.
             boolean told = new ChangeGate(kubernetes, cluster).confirmsLoss()
-                    && publish(cluster.declaration(), cluster.published(), plan);
+                    && ActionJournal.error(publish(cluster.declaration(), cluster.published(), plan))
+                            .isEmpty();
             return step.execute(plan, observation, told);
         }
         Optional<Plan> urgent = step.urgentPart(plan, observation);
@@ -106,9 +112,9 @@ record Phases(
         // 9. Execute, and expose hangs to their kubelets.
         Outcome executed = step.execute(plan, observation, true);
         // 10. Publish.
-        publish(cluster.declaration(), cluster.published(), plan);
+        Outcome published = publishInTurn(step, plan, executed);
         // 11. Move data.
-        Outcome outcome = step.moveData(plan, observation, executed);
+        Outcome outcome = step.moveData(plan, observation, published);
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {
@@ -162,15 +168,27 @@ record Phases(
         return new Outcome(plan.ledger(), plan.requeueAfter(), false);
     }
 
-    /** Publishes the status. Returns true if it is known to be in force. */
-    private boolean publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {
+    /** Publishes the status. If another operator keeps undoing it, it has to wait, and the next step comes soon. */
+    private Outcome publishInTurn(ClusterStep step, Plan plan, Outcome executed) {
+        Present cluster = step.cluster();
+        if (cluster.published().equals(Optional.of(plan.status()))) {
+            // The next steps may have changed.
+            publish(cluster.declaration(), cluster.published(), plan);
+            return executed;
+        }
+        Supplier<ActionResult> write = () -> publish(cluster.declaration(), cluster.published(), plan);
+        return undone.pace(plan.status(), step.context(), write).isPresent()
+                ? executed
+                : new Outcome(executed.ledger(), Collections.min(List.of(executed.requeueAfter(), TURN_POLL)), false);
+    }
+
+    private ActionResult publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {
         ActionResult published = kubernetes.publish(declaration, observed, plan.status(), plan.nextSteps());
         // Of two operators, only one succeeds in changing the status. So each change is announced once.
         if (published instanceof ActionResult.Applied) {
             TurningPoints.between(observed, plan).forEach(event -> kubernetes.announce(declaration, event));
         }
-        Optional<Journal.Entry> failure = ActionJournal.failure(declaration.key(), "write status", published);
-        failure.ifPresent(journal::record);
-        return failure.isEmpty();
+        ActionJournal.failure(declaration.key(), "write status", published).ifPresent(journal::record);
+        return published;
     }
 }

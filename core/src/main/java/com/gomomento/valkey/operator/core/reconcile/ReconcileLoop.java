@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
+import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,7 +52,8 @@ public final class ReconcileLoop {
             Journal journal,
             ZoneSpread defaultZoneSpread,
             Planning planning) {
-        this.phases = new Phases(kubernetes, valkey, journal, defaultZoneSpread, planning, Optional.empty());
+        this.phases = new Phases(
+                kubernetes, valkey, journal, defaultZoneSpread, planning, new UndoneWrites(), Optional.empty());
     }
 
     /**
@@ -73,6 +75,7 @@ public final class ReconcileLoop {
                 setup.journal(),
                 setup.defaultZoneSpread(),
                 setup.planning(),
+                setup.undone(),
                 inquiries);
     }
 

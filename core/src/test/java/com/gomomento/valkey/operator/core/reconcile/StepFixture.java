@@ -56,6 +56,7 @@ public abstract class StepFixture {
     final List<ClusterStatus> published = new ArrayList<>();
     final SortedMap<NodeName, PodView> pods = new TreeMap<>();
     Optional<Credentials> credentials = Optional.empty();
+    OptionalInt minAvailable = OptionalInt.empty();
     KubernetesPort.Snapshot snapshot = present(false);
     ActionResult ofActions = APPLIED;
     ActionResult ofPublish = APPLIED;
@@ -92,7 +93,7 @@ public abstract class StepFixture {
                 credentials,
                 credentials.isPresent(),
                 Optional.empty(),
-                OptionalInt.empty());
+                minAvailable);
         return new KubernetesPort.Present(declaration, catalog, view, Optional.empty());
     }
 
@@ -115,6 +116,10 @@ public abstract class StepFixture {
     }
 
     ReconcileLoop.Outcome step(Planning planning, Ledger ledger, Instant now) {
+        return loop(planning).step(KEY, ledger, () -> now.plus(spent));
+    }
+
+    ReconcileLoop loop(Planning planning) {
         KubernetesPort kubernetes = new KubernetesPort() {
             @Override
             public Snapshot observe(ClusterKey key) {
@@ -152,8 +157,7 @@ public abstract class StepFixture {
             }
         };
         Journal journal = entry -> told.add(entry.level() + " " + entry.message() + " " + entry.fields());
-        return new ReconcileLoop(kubernetes, valkey, journal, ZoneSpread.BEST_EFFORT, planning)
-                .step(KEY, ledger, () -> now.plus(spent));
+        return new ReconcileLoop(kubernetes, valkey, journal, ZoneSpread.BEST_EFFORT, planning);
     }
 
     /** The real plan with these actions alone, looked at again after four seconds. */

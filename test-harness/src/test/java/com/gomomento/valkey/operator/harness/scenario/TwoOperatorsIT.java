@@ -2,10 +2,13 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.harness.scenario.NetworkCut.Traffic;
+import com.gomomento.valkey.operator.harness.scenario.NetworkCut.Way;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,41 @@ class TwoOperatorsIT {
             operator.scale(1);
         }
         canaries.assertAll();
+    }
+
+    /** The operator that reaches no server closes the PodDisruptionBudget, and the other one opens it. Each write wakes the other. */
+    @Test
+    void oneThatIsCutOffStartsNoWriteStorm(Scenario scenario) throws IOException {
+        Operator operator = scenario.bench().operator();
+        AuditLog audit = scenario.bench().audit();
+        ValkeyClusterHandle cluster = scenario.formed("shop", 1, 1);
+        operator.scale(2);
+        try (Writer writer = cluster.startWriter()) {
+            long position = audit.position();
+            Instant begin = Instant.now();
+            // Dropped packets would slow the operator's steps down, and resets do not.
+            Traffic toServers = Traffic.resetting(cluster.pods().toArray(Pod[]::new));
+            try (NetworkCut _ = scenario.faults().cut(operator.pods().getFirst(), Way.OUT, toServers)) {
+                Patience.until(LIMIT, "the operators to disagree", () -> budgetWrites(audit, position) > 3);
+                Patience.pause(Duration.ofSeconds(15));
+                long writes = budgetWrites(audit, position);
+                long openings = 4 + Duration.between(begin, Instant.now()).toSeconds() / 2;
+                // The operator that closes it may write twice before its watch has the first write.
+                assertThat(writes).isLessThanOrEqualTo(3 * openings);
+            }
+            scenario.check(cluster).settled(LIMIT);
+            assertThat(scenario.history().podNames()).as("no pod was replaced").hasSize(2);
+            writer.stop();
+            writer.assertNothingLost();
+        } finally {
+            operator.scale(1);
+        }
+    }
+
+    private static long budgetWrites(AuditLog audit, long position) {
+        return audit.since(position).stream()
+                .filter(request -> request.isWrite() && request.resource().equals("poddisruptionbudgets"))
+                .count();
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class BackupStep {
             BackupPort port,
             ClusterDeclaration cluster,
             ChangeGate gate,
+            UndoneWrites undone,
             List<BackupAction> actions,
             Ledger ledger) {
         Map<String, ActionResult> results = new LinkedHashMap<>();
@@ -44,7 +46,10 @@ public final class BackupStep {
             if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
                 continue;
             }
-            ActionResult result = port.run(cluster, action);
+            ActionResult result = action instanceof BackupAction.WriteStatus(Backup backup, BackupStatus status)
+                    ? undone.pace(List.of(backup.uid(), status), context, () -> port.run(cluster, action))
+                            .orElseGet(ActionResult.AlreadyDone::new)
+                    : port.run(cluster, action);
             results.put(action.key(), result);
             ActionJournal.failure(context.key(), action.key(), result).ifPresent(context.journal()::record);
             if (result instanceof ActionResult.Applied) {

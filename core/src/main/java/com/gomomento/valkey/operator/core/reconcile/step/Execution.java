@@ -56,9 +56,13 @@ public final class Execution {
     }
 
     /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
-    public Results run(Plan plan, Instant plannedAt) {
+    public Results run(Plan plan, Instant plannedAt, UndoneWrites undone) {
+        plan.actions()
+                .forEach(action -> UndoneWrites.contentOf(action, observation.kubernetes())
+                        .filter(content -> undone.mustWait(content, context))
+                        .ifPresent(_ -> results.put(action, new ActionResult.AlreadyDone())));
         List<List<ValkeyAction>> commands = new ArrayList<>();
-        for (List<Action> batch : plan.batches()) {
+        for (List<Action> batch : withoutResults(plan.batches())) {
             switch (batch.getFirst()) {
                 case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
                 case KubernetesAction _ -> write(as(KubernetesAction.class, batch));
@@ -73,7 +77,19 @@ public final class Execution {
             }
         }
         send(commands, plannedAt);
+        results.forEach((action, result) -> UndoneWrites.contentOf(action, observation.kubernetes())
+                .ifPresent(content -> undone.note(content, result, context)));
         return new Results(results);
+    }
+
+    /** Returns the actions that have no result yet, and no empty batch. */
+    private <A extends Action> List<List<A>> withoutResults(List<List<A>> batches) {
+        return batches.stream()
+                .map(batch -> batch.stream()
+                        .filter(action -> !results.containsKey(action))
+                        .toList())
+                .filter(batch -> !batch.isEmpty())
+                .toList();
     }
 
     private static <A> List<A> as(Class<A> kind, List<Action> batch) {
@@ -157,13 +173,8 @@ public final class Execution {
         late.addAll(new UnnotedMoves(observation, results).among(all));
         late.addAll(FinalCheck.outdated(all, Duration.between(plannedAt, context.now())));
         late.forEach(command -> results.put(command, new ActionResult.AlreadyDone()));
-        for (List<ValkeyAction> batch : batches) {
-            List<ValkeyAction> commands = batch.stream()
-                    .filter(command -> !results.containsKey(command))
-                    .toList();
-            if (!commands.isEmpty()) {
-                collect(commands, context.valkey().execute(context.targets(), commands));
-            }
+        for (List<ValkeyAction> commands : withoutResults(batches)) {
+            collect(commands, context.valkey().execute(context.targets(), commands));
         }
     }
 

@@ -51,7 +51,8 @@ public final class Invariants implements WriteListener {
                 new OnePrimary(truth),
                 new NewerData(truth),
                 new ClosedToStrangers(truth),
-                new AnnouncedPorts(truth, alone));
+                new AnnouncedPorts(truth, alone),
+                new NoWriteStorm(truth));
     }
 
     /** Checks one more from now on. */

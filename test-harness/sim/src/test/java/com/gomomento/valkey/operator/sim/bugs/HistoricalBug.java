@@ -28,6 +28,7 @@ import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
 import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +201,18 @@ public record HistoricalBug(
                         guarded(with(Map.of(FollowRule.class, new CopyWithoutRoom()))),
                         Histories.drawnWithMemory(),
                         1500),
-                bug("LastReconciledAt", "L2", guarded(withFirst(new LastReconciledAt())), Histories.journey("roll"), 1),
+                bug(
+                        "LastReconciledAt",
+                        "L2",
+                        guarded(withFirst(new LastReconciledAt(ChronoUnit.SECONDS))),
+                        Histories.journey("roll"),
+                        1),
+                bug(
+                        "LastReconciledAtInMillis",
+                        "S35",
+                        guarded(withFirst(new LastReconciledAt(ChronoUnit.MILLIS))),
+                        Histories.journey("roll"),
+                        1),
                 bug("ActiveWhenReady", "S18", guarded(new ActiveWhenReady()), Histories.journey("bootstrap"), 1),
                 bug(
                         "ErrorWithPassword",

@@ -265,6 +265,18 @@ class InvariantsTest {
     }
 
     @Test
+    void aStormOfWritesIsNoticed() {
+        Runnable write = () -> world.invariants().wrote(Verb.UPDATE, cluster(), cluster());
+        for (int i = 0; i < 200; i++) {
+            write.run();
+        }
+        noticed("S35", write::run);
+
+        world.timeline().passUntil(world.timeline().nowMillis() + 10_001);
+        assertThatCode(write::run).doesNotThrowAnyException();
+    }
+
+    @Test
     void aSafeWriteThatIsGoneIsNoticed() {
         Roster.Instance primary = primary(0);
         int slot = Truth.ownSlots(primary.server()).ranges().getFirst().first();

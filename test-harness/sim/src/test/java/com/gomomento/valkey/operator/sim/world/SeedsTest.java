@@ -122,11 +122,11 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. In 408 two operators left a pod whose claim did not exist. In 880000054 a primary handed over while the other shard was not back yet. */
+    /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. In 408 two operators left a pod whose claim did not exist. In 880000054 a primary handed over while the other shard was not back yet. In 25 two operators overwrote the note of a claim. */
     @Test
     @Tag("long")
     void noSeedWithVolumesThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(71, 351, 378, 408, 551, 880_000_054), Scenarios::drawVolumes))
+        assertThat(failures(LongStream.of(25, 71, 351, 378, 408, 551, 880_000_054), Scenarios::drawVolumes))
                 .isEmpty();
     }
 

@@ -248,6 +248,23 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"9, SKIPPED", "1, SUPERSEDED"})
+    void theVolumeOfASuccessorThatNobodySawIsKeptIfTheOldPrimaryWroteLater(long epoch, VolumeNotes.Standing standing) {
+        world.kill(List.of(primary, replica));
+        world.reread(replica, files -> {
+            files.stoodAt(Role.PRIMARY, epoch, primary.slots);
+            files.writtenAt = Scene.NOW.minusSeconds(1);
+        });
+        world.note(replica, VolumeNotes.Standing.SUPERSEDED);
+
+        Plan plan = world.step();
+
+        assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
+        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(standing);
+        assertThat(plan.status().loss().isPresent()).isEqualTo(standing == VolumeNotes.Standing.SKIPPED);
+    }
+
+    @ParameterizedTest
     @CsvSource({"REPLICA, 1, true", "REPLICA, 0, false", "PRIMARY, 1, false"})
     void aReplicaThatWasElectedUnseenAndWroteLastStartsDespiteTheRaisedEpochOfItsPrimary(
             Role noted, int writtenAfterSeconds, boolean starts) {

@@ -138,6 +138,9 @@ public final class RecoveryRule implements Rule.Repair {
                     draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
+                outage.own().stream()
+                        .filter(other -> UnseenPromotions.hasLostWrites(other, best))
+                        .forEach(other -> SkippedVolumes.note(other.volume(), draft));
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));
                 StrayVolumes.noteSlotsLeft(outage, start, draft);
                 LastPod.noteReader(best.volume(), situation, draft);

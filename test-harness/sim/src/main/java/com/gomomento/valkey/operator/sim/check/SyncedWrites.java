@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
@@ -288,7 +289,7 @@ public final class SyncedWrites {
             // The operator may have raised its epoch above the successor's.
             boolean isBack = (debt.owners.contains(primary) || reignedEarlier(primary, debt))
                     && (isOnGivenUpSide(debt.owners.getLast(), primary) || isReportedAndKept(debt.owners.getLast()));
-            if (isBack || debt.wasPromotedByHand(primary)) {
+            if (isBack || continuesLaterWrites(primary, debt) || debt.wasPromotedByHand(primary)) {
                 debt.succeed(primary);
             } else {
                 debt.passTo(primary);
@@ -303,6 +304,17 @@ public final class SyncedWrites {
                     .filter(primary -> primary.server().importing().contains(debt.slot()))
                     .forEach(primary -> raise(debt, primary));
         }
+    }
+
+    /** True if a server has started from a volume with later writes than that of the key's last primary, whose loss is reported. */
+    private boolean continuesLaterWrites(Roster.Instance primary, Debt debt) {
+        Optional<Start> start = primary.disk().flatMap(Disk::start);
+        return debt.owner()
+                .filter(last -> start.isPresent() && isReportedAndKept(last))
+                .flatMap(Roster.Instance::disk)
+                .filter(disk ->
+                        start.orElseThrow().writtenAt().isAfter(disk.read().writtenAt()))
+                .isPresent();
     }
 
     /** True if a successor has ended, the status reports a loss, and an operator keeps its volume as skipped. */

@@ -148,7 +148,7 @@ in_root() {
 add_shell() {
     local applet
     cp /bin/busybox "$1/usr/bin/busybox"
-    for applet in sh cat ls ps kill sleep env id grep head tail nslookup nc timeout date df du top vi; do
+    for applet in sh cat cp ls ps kill sleep env id grep head tail nslookup nc timeout date df du top vi; do
         [ -e "$1/usr/bin/$applet" ] || ln -s busybox "$1/usr/bin/$applet"
     done
 }

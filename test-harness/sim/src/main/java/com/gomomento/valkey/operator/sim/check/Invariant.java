@@ -20,12 +20,19 @@ public abstract class Invariant {
 
     private final String name;
     private final Truth truth;
+    private final Tier promisedUpTo;
     private long looks;
 
-    /** {@code name} is the number and name of the invariant in docs/dev/INVARIANTS.md. */
+    /** {@code name} is the number and name of the invariant in docs/dev/INVARIANTS.md. It is promised in all tiers. */
     protected Invariant(String name, Truth truth) {
+        this(name, truth, Tier.THREE);
+    }
+
+    /** Creates an invariant whose checks end when the world rises above {@code promisedUpTo}. It still hears of all events. */
+    protected Invariant(String name, Truth truth, Tier promisedUpTo) {
         this.name = name;
         this.truth = truth;
+        this.promisedUpTo = promisedUpTo;
     }
 
     /** Returns number and name of the invariant. */
@@ -108,13 +115,16 @@ public abstract class Invariant {
                 : Optional.empty();
     }
 
-    /** Counts a check. Throws {@link Violation} unless {@code holds}. */
+    /** Counts a check. Throws {@link Violation} unless {@code holds}. Does neither in a tier without this promise. */
     protected final void check(boolean holds, String sentence) {
         check(holds, () -> sentence);
     }
 
     /** Same, but creates the sentence only when it is needed. Use it where very many things are checked. */
     protected final void check(boolean holds, Supplier<String> sentence) {
+        if (!truth.tier().isAtMost(promisedUpTo)) {
+            return;
+        }
         looks++;
         if (!holds) {
             throw new Violation(name, sentence.get());

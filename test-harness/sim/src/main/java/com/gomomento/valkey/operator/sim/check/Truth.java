@@ -25,10 +25,22 @@ import java.util.stream.Stream;
  * @param machines the containers that really run
  * @param network the servers
  * @param roster pod, cluster and shard of each server
+ * @param faults the faults so far
  */
-public record Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyNetwork network, Roster roster) {
+public record Truth(
+        Timeline timeline, ApiServer api, Machines machines, ValkeyNetwork network, Roster roster, FaultCount faults) {
 
     private static final Duration CONFIRMING = Duration.ofSeconds(10);
+
+    /** Creates the truth of a world that has had no fault yet. */
+    public Truth(Timeline timeline, ApiServer api, Machines machines, ValkeyNetwork network, Roster roster) {
+        this(timeline, api, machines, network, roster, new FaultCount(timeline));
+    }
+
+    /** Returns the highest tier that the world has reached so far. It never falls. */
+    public Tier tier() {
+        return faults.tier();
+    }
 
     /** Returns the ValkeyClusters that exist. */
     public List<Stored> clusters() {

@@ -161,6 +161,11 @@ public final class Machines {
         starter.troubleImages(pulls);
     }
 
+    /** True if the next image pull fails. */
+    public boolean troublesImages() {
+        return starter.troublesImages();
+    }
+
     /** The process of a container ends by itself. */
     public void killContainer(Container container, String reason, int exitCode) {
         if (running.containsKey(container.podUid())) {

@@ -37,6 +37,10 @@ final class PodStarter {
         this.addresses = addresses;
     }
 
+    boolean troublesImages() {
+        return troubledImages > 0;
+    }
+
     void troubleImages(int pulls) {
         troubledImages = pulls;
     }

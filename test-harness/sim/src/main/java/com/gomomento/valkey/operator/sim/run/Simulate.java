@@ -157,7 +157,8 @@ public final class Simulate {
             Scenario small = Shrinker.shrink(scenario, violation);
             small.happenings().forEach(happening -> out.println("  " + happening));
         });
-        out.println("trace " + result.trace().hash() + ", " + result.endedMillis() / 1000 + " s of virtual time");
+        out.println(result.tier() + ", " + result.faults() + " faults, trace "
+                + result.trace().hash() + ", " + result.endedMillis() / 1000 + " s of virtual time");
         return result.violation().isEmpty();
     }
 
@@ -198,7 +199,7 @@ public final class Simulate {
 
     private void tell(Arguments arguments, Course.Result result, Violation violation) {
         long seed = result.scenario().seed();
-        out.println("seed " + seed + " failed at "
+        out.println("seed " + seed + " failed in " + result.tier() + " at "
                 + new Trace.Line(result.endedMillis(), "", "").toString().strip() + ": " + violation.getMessage());
         out.println("  replay: ./dev sim --seed " + seed + " --trace --worlds " + arguments.worlds());
     }

@@ -12,6 +12,9 @@ import java.util.TreeSet;
 /** Sums up the results of many worlds. Shows which rare cases were reached, and how long clusters took to heal. */
 final class Tally {
 
+    private static final int MANY_FAULTS = 4;
+
+    private final SortedMap<String, Long> sizes = new TreeMap<>();
     private final SortedMap<String, Long> reached = new TreeMap<>();
     private final SortedMap<String, Long> looks = new TreeMap<>();
     private final SortedMap<String, Long> failures = new TreeMap<>();
@@ -21,12 +24,17 @@ final class Tally {
 
     void add(Course.Result result) {
         seeds++;
+        sizes.merge(result.tier().toString(), 1L, Long::sum);
+        sizes.merge(
+                "with " + (result.faults() < MANY_FAULTS ? result.faults() : MANY_FAULTS + " or more") + " faults",
+                1L,
+                Long::sum);
         result.counters().forEach((what, times) -> reached.merge(what, times, Long::sum));
         result.looks().forEach((what, times) -> looks.merge(what, times, Long::sum));
         longestMillis = Math.max(longestMillis, result.convergedMillis());
         result.violation().ifPresent(violation -> {
             failed++;
-            failures.merge(violation.invariant(), 1L, Long::sum);
+            failures.merge(violation.invariant() + " in " + result.tier(), 1L, Long::sum);
         });
     }
 
@@ -54,6 +62,7 @@ final class Tally {
     void print(PrintStream out) {
         print(out, "Reached:", reached);
         print(out, "Checked:", looks);
+        print(out, "Worlds:", sizes);
         if (failed > 0) {
             print(out, "Failed:", failures);
         }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.check.Goal;
+import com.gomomento.valkey.operator.sim.check.Tier;
 import com.gomomento.valkey.operator.sim.check.UsersInForce;
 import com.gomomento.valkey.operator.sim.check.Violation;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -58,6 +59,8 @@ public final class Course {
      * @param trace everything that happened
      * @param counters how often rare cases were reached
      * @param looks how often each invariant had something to check
+     * @param tier the highest tier that the world has reached
+     * @param faults how many faults have struck
      */
     public record Result(
             Scenario scenario,
@@ -66,7 +69,22 @@ public final class Course {
             long convergedMillis,
             Trace trace,
             Map<String, Long> counters,
-            SortedMap<String, Long> looks) {}
+            SortedMap<String, Long> looks,
+            Tier tier,
+            int faults) {
+
+        /** Creates the result of a world without faults. */
+        public Result(
+                Scenario scenario,
+                Optional<Violation> violation,
+                long endedMillis,
+                long convergedMillis,
+                Trace trace,
+                Map<String, Long> counters,
+                SortedMap<String, Long> looks) {
+            this(scenario, violation, endedMillis, convergedMillis, trace, counters, looks, Tier.ONE, 0);
+        }
+    }
 
     /** Runs a world from beginning to end. */
     public static Result run(Scenario scenario, boolean keepTrace) {
@@ -100,7 +118,9 @@ public final class Course {
                 converged,
                 world.trace(),
                 world.counters(),
-                world.invariants().looks());
+                world.invariants().looks(),
+                world.truth().tier(),
+                world.truth().faults().total());
     }
 
     private long run() {

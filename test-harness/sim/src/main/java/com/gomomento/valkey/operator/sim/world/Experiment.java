@@ -31,6 +31,7 @@ public final class Experiment {
 
     /**
      * Adds a fault, which picks its victim from the world as it is then. If it lasts, end it with another one.
+     * Each call counts as a fault for the tier of the world.
      *
      * @param atMillis from 0 to the scenario's {@code healMillis}
      */
@@ -39,6 +40,7 @@ public final class Experiment {
         additions.add(world -> world.timeline().after(atMillis, () -> {
             world.trace().tell("fault", name);
             world.invariants().faultAhead();
+            world.truth().faults().strike();
             try {
                 fault.accept(world.truth());
             } catch (RuntimeException thrown) {

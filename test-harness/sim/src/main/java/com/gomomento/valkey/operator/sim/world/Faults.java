@@ -58,6 +58,9 @@ final class Faults {
     void strike(Happening happening) {
         world.invariants().faultAhead();
         Dice dice = new Dice(happening.salt());
+        if (happening.kind().strikesAtOnce()) {
+            world.truth().faults().strike();
+        }
         switch (happening.kind()) {
             case KILL_SERVER, FREEZE_SERVER, DELETE_POD, EVICT_POD, CUT_LINK -> onServer(happening.kind(), dice);
             case KILL_MACHINE, CUT_MACHINE, DRAIN_MACHINE, SHUT_DOWN_MACHINE, DELETE_NODE ->
@@ -89,7 +92,10 @@ final class Faults {
                 world.machines().resizes(happening.kind() == Happening.Kind.RESIZES_LATE ? Pace.LATE : Pace.NEVER);
                 lasting(dice, 5_000, 40_000, () -> world.machines().resizes(Pace.USUAL));
             }
-            case NO_IMAGES -> world.machines().troubleImages(1 + dice.below(12));
+            case NO_IMAGES -> {
+                world.machines().troubleImages(1 + dice.below(12));
+                world.truth().faults().lastsWhile(world.machines()::troublesImages);
+            }
             case DELETE_SUPPORT ->
                 deleteOne(dice, List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.DISRUPTION_BUDGET));
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
@@ -136,7 +142,9 @@ final class Faults {
 
     private void lasting(Dice dice, long least, long most, Runnable end) {
         repairs.add(end);
-        world.timeline().after(dice.between(least, most), end);
+        long millis = dice.between(least, most);
+        world.truth().faults().lastsFor(millis);
+        world.timeline().after(millis, end);
     }
 
     private void onServer(Happening.Kind kind, Dice dice) {
@@ -185,6 +193,9 @@ final class Faults {
         }
         if (kind == Happening.Kind.DRAIN_MACHINE) {
             repairs.add(world.machines().drain(machine, dice));
+            world.truth()
+                    .faults()
+                    .lastsWhile(() -> !world.machines().on(machine).isEmpty());
             return;
         }
         if (kind == Happening.Kind.SHUT_DOWN_MACHINE) {
@@ -224,6 +235,7 @@ final class Faults {
         };
         world.machines().cutOff(machine);
         repairs.add(back);
+        world.truth().faults().lastsFor(millis);
         world.timeline().after(millis, back);
     }
 
@@ -274,6 +286,7 @@ final class Faults {
             return;
         }
         Roster.Instance replica = dice.pick(replicas);
+        world.truth().faults().byHand();
         if (replica.server().standalone().isPresent()) {
             byHand(dice.pick(processes), dice);
             return;

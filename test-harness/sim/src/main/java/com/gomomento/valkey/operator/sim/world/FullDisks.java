@@ -36,6 +36,8 @@ final class FullDisks {
         Disk disk = diskOf(victim).orElseThrow();
         world.trace().tell("fault", "FULL_DISK " + victim.pod().name());
         disk.fill(true);
+        world.truth().faults().strike();
+        world.truth().faults().lastsWhile(disk::isFull);
         filled.add(disk);
         world.timeline().after(dice.between(5_000, 40_000), () -> disk.fill(false));
         watch(disk);

@@ -159,7 +159,48 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** The user asks for a newer version of Valkey, or for an older one and corrects that later. */
         WISH_VERSION,
         /** The user adds a module to all ValkeyImages, perhaps under a wrong name at first. */
-        WISH_MODULE
+        WISH_MODULE;
+
+        /** True for a fault that counts at the time of its happening. Other faults look for a victim or wait for their moment first. */
+        boolean strikesAtOnce() {
+            return switch (this) {
+                case KILL_SERVER,
+                        FREEZE_SERVER,
+                        DELETE_POD,
+                        EVICT_POD,
+                        KILL_MACHINE,
+                        CUT_MACHINE,
+                        CUT_LINK,
+                        KILL_ALL_SERVERS,
+                        KILL_MAJORITY,
+                        KILL_SHARD,
+                        CRASH_OPERATOR,
+                        API_LOSSES,
+                        API_REFUSALS,
+                        API_SLOW,
+                        WATCH_DEAF,
+                        WATCH_ANEW,
+                        COMMAND_LOSSES,
+                        POD_QUOTA,
+                        NO_ROOM,
+                        NO_IMAGES,
+                        DELETE_SUPPORT,
+                        DELETE_RECORD,
+                        NO_MEMORY,
+                        RESIZES_LATE,
+                        RESIZES_REFUSED,
+                        FALSE_ALARM,
+                        DRAIN_MACHINE,
+                        DELETE_NODE,
+                        PARTITION,
+                        DELETE_ALL_PODS,
+                        NO_VOLUMES,
+                        TAINT_MACHINES,
+                        SHUT_DOWN_MACHINE,
+                        STARVE_OPERATOR -> true;
+                default -> false;
+            };
+        }
     }
 
     @Override

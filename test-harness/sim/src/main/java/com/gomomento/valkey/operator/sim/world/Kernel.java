@@ -19,6 +19,7 @@ final class Kernel {
                     world.trace().tell("kernel", "kills " + process + ", which is out of memory");
                     world.count(Sometimes.KILLED_FOR_MEMORY);
                     world.invariants().outOfMemory(process);
+                    world.truth().faults().strike();
                     world.machines()
                             .container(process.podUid())
                             .ifPresent(container -> world.machines().killContainer(container, "OOMKilled", 137));

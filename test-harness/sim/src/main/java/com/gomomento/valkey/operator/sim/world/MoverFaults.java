@@ -42,6 +42,7 @@ final class MoverFaults {
     void strike(Happening.Kind kind, Dice dice) {
         if (kind == Happening.Kind.STORE_DOWN) {
             world.trace().tell("fault", "the store is down");
+            world.truth().faults().strike();
             lasting(dice, 1_000, 30_000, bucket.fail());
         } else {
             atStart.add(mover -> aim(kind, mover, dice));
@@ -68,6 +69,7 @@ final class MoverFaults {
             if (!healed) {
                 world.invariants().faultAhead();
                 world.trace().tell("fault", kind + " " + mover);
+                world.truth().faults().strike();
                 hit(kind, mover, dice);
             }
         };
@@ -92,6 +94,7 @@ final class MoverFaults {
             case ZOMBIE_MOVER -> haunt(mover, dice);
             case STORE_SLOW -> {
                 long until = world.timeline().nowMillis() + dice.between(10_000, 90_000);
+                world.truth().faults().lastsFor(until - world.timeline().nowMillis());
                 mover.crawl(() -> healed
                         ? world.truth()
                                 .cluster(mover.clusterUid())
@@ -111,7 +114,12 @@ final class MoverFaults {
             lasting(dice, 1_000, 40_000, () -> mover.freeze(false));
         }
         if (dice.chance(800)) {
-            world.timeline().after(dice.below(3_000), () -> delete(mover, dice));
+            world.timeline().after(dice.below(3_000), () -> {
+                if (!healed) {
+                    world.truth().faults().strike();
+                    delete(mover, dice);
+                }
+            });
         }
         if (mover.task().job() instanceof MoverTask.Take take) {
             goal.excuse(take.backup());
@@ -136,6 +144,8 @@ final class MoverFaults {
 
     private void lasting(Dice dice, long least, long most, Runnable end) {
         repairs.add(end);
-        world.timeline().after(dice.between(least, most), end);
+        long millis = dice.between(least, most);
+        world.truth().faults().lastsFor(millis);
+        world.timeline().after(millis, end);
     }
 }

@@ -8,6 +8,8 @@ import com.gomomento.valkey.operator.core.reconcile.RolloutLoop;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Life;
 import com.gomomento.valkey.operator.sim.Timeline;
+import com.gomomento.valkey.operator.sim.check.FaultCount;
+import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiWeather;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -25,6 +27,7 @@ final class OperatorHost {
     private final Dice dice;
     private final ApiServer api;
     private final ValkeyNetwork network;
+    private final FaultCount faults;
     private final Program program;
     private final Hooks hooks;
     private final long lateMillis;
@@ -40,19 +43,13 @@ final class OperatorHost {
     /** Everything that the world wants to hear from an operator. */
     record Hooks(WriteListener writes, CommandListener commands, Journal journal) {}
 
-    OperatorHost(
-            Timeline timeline,
-            Dice dice,
-            ApiServer api,
-            ValkeyNetwork network,
-            Program program,
-            Hooks hooks,
-            long lateMillis) {
+    OperatorHost(Truth truth, Dice dice, Program program, Hooks hooks, long lateMillis) {
         this.lateMillis = lateMillis;
-        this.timeline = timeline;
+        this.timeline = truth.timeline();
         this.dice = dice;
-        this.api = api;
-        this.network = network;
+        this.api = truth.api();
+        this.network = truth.network();
+        this.faults = truth.faults();
         this.program = program;
         this.hooks = hooks;
     }
@@ -145,6 +142,7 @@ final class OperatorHost {
         if (writesUntilCrash > 0) {
             writesUntilCrash--;
             if (writesUntilCrash == 0) {
+                faults.strike();
                 crash(restartMillis);
             }
         }
@@ -157,6 +155,7 @@ final class OperatorHost {
         }
         life.end();
         writesUntilCrash = 0;
+        faults.lastsFor(restartAfterMillis);
         long mine = starts;
         timeline.after(restartAfterMillis, () -> {
             if (mine == starts) {
@@ -176,6 +175,7 @@ final class OperatorHost {
      * {@code version}. For {@code silentMillis}, its watches report nothing newer.
      */
     void rewind(long version, long silentMillis) {
+        faults.lastsFor(silentMillis);
         life.end();
         writesUntilCrash = 0;
         timeline.after(0, () -> {
@@ -186,6 +186,7 @@ final class OperatorHost {
 
     void disturbWatch(Kind kind, long millis, boolean anew) {
         if (!life.ended()) {
+            faults.lastsFor(millis);
             mirror.ifPresent(present -> present.disturb(kind, millis, anew));
         }
     }

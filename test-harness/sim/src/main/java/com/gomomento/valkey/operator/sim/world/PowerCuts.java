@@ -106,6 +106,7 @@ final class PowerCuts {
         if (!primaries.isEmpty()) {
             Machines.Container victim = dice.pick(primaries);
             world.trace().tell("fault", "KILL_SERVER " + victim.pod().name());
+            world.truth().faults().strike();
             world.machines().killContainer(victim, "Error", 137);
         }
     }
@@ -115,6 +116,9 @@ final class PowerCuts {
         List<String> machines = world.machines().up().stream()
                 .filter(_ -> all || dice.chance(500))
                 .toList();
+        if (!machines.isEmpty()) {
+            world.truth().faults().strike();
+        }
         machines.forEach(machine -> darken(machine, dice.between(1_000, 6_000)));
         if (all) {
             world.operators().forEach(operator -> operator.crash(dice.between(1_000, 6_000)));
@@ -136,6 +140,10 @@ final class PowerCuts {
                 .forEach(machine -> darken(machine, dice.between(1_000, 6_000)));
         // It may outlast the other faults, so that the operator has to wait, or to go on without it.
         absent++;
+        // The power cut is one fault, and the Kubernetes node that does not come back is another.
+        world.truth().faults().strike();
+        world.truth().faults().strike();
+        world.truth().faults().lastsWhile(this::keepsAway);
         world.timeline().after(dice.between(30_000, 100_000), () -> {
             absent--;
             back.run();
@@ -184,6 +192,7 @@ final class PowerCuts {
     private void darken(String machine, long millis) {
         world.trace().tell("fault", "POWER_CUT " + machine);
         dark.add(machine);
+        world.truth().faults().lastsFor(millis);
         world.machines().cutPower(machine);
         world.timeline().after(millis, () -> {
             if (dark.contains(machine)) {

@@ -47,6 +47,7 @@ final class Probes {
         switch (probe.get().kind()) {
             case CRASH_AT_WRITE -> {
                 tell();
+                world.truth().faults().strike();
                 world.operators().getFirst().crash(RESTART_MILLIS);
             }
             case SECOND_AT_WRITE -> {
@@ -67,6 +68,7 @@ final class Probes {
             return;
         }
         tell();
+        world.truth().faults().strike();
         if (isOf(Probe.Kind.DEAF_AT_CHANGE)) {
             world.operators().getFirst().disturbWatch(change.object().key().kind(), DEAF_MILLIS, false);
         } else {

@@ -65,6 +65,7 @@ final class UserFaults {
             return;
         }
         Roster.Instance victim = dice.pick(processes);
+        world.truth().faults().byHand();
         String line = dice.pick(List.of(
                 "user intruder on nopass +@all", "user default on nopass +@all", "user _operator on +acl|load"));
         if (dice.chance(700)) {

@@ -81,7 +81,9 @@ final class Volumes {
                 } else {
                     volumes.limitClaims(world.api().list(Kind.CLAIM).size() + dice.below(2));
                 }
-                world.timeline().after(dice.between(5_000, 30_000), this::provideVolumes);
+                long millis = dice.between(5_000, 30_000);
+                world.truth().faults().lastsFor(millis);
+                world.timeline().after(millis, this::provideVolumes);
             }
             case REWRITE_FILES ->
                 world.network().running().forEach(server -> server.persistence().ifPresent(Persistence::rewrite));

@@ -101,6 +101,7 @@ final class World {
             api.divideIntoZones(machines.up(), ZONES);
         }
         this.invariants = new Invariants(truth, scenario.operators() == 1 && !joined);
+        api.listen(truth.faults()::heard);
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);
         api.listen(this::balance);
@@ -138,8 +139,7 @@ final class World {
 
     /** Creates a place for an operator to run. Does not start the operator. */
     OperatorHost addOperator(String name) {
-        OperatorHost operator =
-                new OperatorHost(timeline, dice.split(), api, network, program, activity.hooks(name), lateMillis());
+        OperatorHost operator = new OperatorHost(truth, dice.split(), program, activity.hooks(name), lateMillis());
         operators.add(operator);
         return operator;
     }
@@ -301,6 +301,7 @@ final class World {
         if (scenario.memory().isFull()) {
             kernel.look();
         }
+        truth.faults().moment(truth);
         invariants.moment();
         timeline.after(TICK_MILLIS, this::tick);
     }

@@ -54,6 +54,7 @@ public final class Draft {
     private final ReshardingDraft resharding = new ReshardingDraft();
     private SlotSet givenUp = SlotSet.EMPTY;
     private final List<String> newLosses = new ArrayList<>();
+    private final List<String> lostWrites = new ArrayList<>();
     private boolean disrupts;
     private String disruption = "the previous failover";
     private Instant wakeAt;
@@ -189,6 +190,20 @@ public final class Draft {
     public void lost(String sentence) {
         newLosses.add(sentence);
         explainLoss(sentence);
+    }
+
+    /**
+     * Any rule may note that a shard goes on without some writes. DataLoss shows {@code sentence}, too. The shard has kept its other
+     * data, so the backups from before are not worth more than later ones, and no time is stored.
+     */
+    public void lostWrites(String sentence) {
+        lostWrites.add(sentence);
+        losses.add(sentence);
+    }
+
+    /** True if all losses of this plan are {@link #lostWrites}. */
+    public boolean losesOnlyWrites() {
+        return lostWrites.containsAll(losses);
     }
 
     /** Adds a sentence about an earlier loss to the condition. The time of that loss stays. */

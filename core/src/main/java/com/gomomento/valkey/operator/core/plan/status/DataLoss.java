@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus.Condition;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
@@ -19,6 +20,8 @@ final class DataLoss {
 
     private static final String ACKNOWLEDGE = Markers.PREFIX + "acknowledge-data-loss";
 
+    private static final String WRITES_LOST = "WritesLost";
+
     /** Leaves room for the command within Kubernetes' limit for the message of a condition. */
     private static final int MAX_LOSSES = 32_400;
 
@@ -27,8 +30,20 @@ final class DataLoss {
 
     private DataLoss() {}
 
+    /** Returns the condition, unless it is acknowledged. Its reason is {@code WritesLost} as long as no clause reports a greater loss. */
+    static Optional<Condition> of(Situation situation, Draft draft) {
+        boolean wasGreater = situation
+                .cluster()
+                .published()
+                .flatMap(told -> told.condition(ClusterStatus.DATA_LOST))
+                .filter(told -> !told.reason().equals(WRITES_LOST))
+                .isPresent();
+        String reason = wasGreater || !draft.losesOnlyWrites() ? "NoCopyLeft" : WRITES_LOST;
+        return message(situation, draft).map(message -> new Condition(ClusterStatus.DATA_LOST, true, reason, message));
+    }
+
     /** Returns the message, unless it is acknowledged. The annotation must name the time of the newest loss, so an old one in Git hides nothing. */
-    static Optional<String> of(Situation situation, Draft draft) {
+    private static Optional<String> message(Situation situation, Draft draft) {
         if (draft.fill().isBootstrapping()) {
             // No client has written yet, and the mover begins anew.
             return Optional.empty();

@@ -161,7 +161,7 @@ public final class NextStatus {
         Optional<String> memoryRisk = SizeConditions.loweredMaxmemory(situation)
                 .or(() -> MemoryRisk.warning(situation.spec().resolved()));
         Stream<Optional<Condition>> all = Stream.of(
-                DataLoss.of(situation, draft).map(NextStatus::dataLost),
+                DataLoss.of(situation, draft),
                 situation.deaths().memoryKills().message().map(NextStatus::outOfMemory),
                 memoryRisk.map(message -> new Condition("MemoryAtRisk", true, "MaxmemoryTooLarge", message)),
                 CertificateExpiry.of(situation),
@@ -178,10 +178,6 @@ public final class NextStatus {
         // It is the last, because users' commands may rely on the places of the others.
         conditions.add(Availability.of(situation, draft));
         return conditions;
-    }
-
-    static Condition dataLost(String message) {
-        return new Condition(ClusterStatus.DATA_LOST, true, "NoCopyLeft", message);
     }
 
     static Condition outOfMemory(String message) {

@@ -73,7 +73,9 @@ public final class StatusWithoutSpec {
                 declaration.endpoint(Optional.empty()).clientHost(declaration.key()) + ":" + ServerConfig.CLIENT_PORT;
         boolean creating = published.filter(ClusterStatus::creating).isPresent();
         List<ClusterStatus.Condition> kept = Stream.of(
-                        published.flatMap(ClusterStatus::loss).map(NextStatus::dataLost),
+                        published
+                                .flatMap(told -> told.condition(ClusterStatus.DATA_LOST))
+                                .filter(ClusterStatus.Condition::holds),
                         published.flatMap(ClusterStatus::memoryKills).map(NextStatus::outOfMemory),
                         CertificateExpiry.of(published),
                         Availability.withoutServers(published, nodes))

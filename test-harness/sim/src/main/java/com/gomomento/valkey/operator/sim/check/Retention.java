@@ -47,8 +47,7 @@ public final class Retention extends Invariant {
             if (after.cluster().status().filter(HonestStatus::active).isPresent()) {
                 wasActive.add(after.uid());
             }
-            if (before.cluster().status().flatMap(ClusterStatus::loss).isEmpty()
-                    && after.cluster().status().flatMap(ClusterStatus::loss).isPresent()) {
+            if (!hasLostACopy(before) && hasLostACopy(after)) {
                 lose(after.uid());
             }
         } else if (after.key().kind() == Kind.BACKUP) {
@@ -60,6 +59,15 @@ public final class Retention extends Invariant {
                 checkFiles(after.backup());
             }
         }
+    }
+
+    /** A shard that lacks only the writes of a replaced primary has all that a backup has. */
+    private static boolean hasLostACopy(Stored cluster) {
+        return cluster.cluster()
+                .status()
+                .flatMap(status -> status.condition(ClusterStatus.DATA_LOST))
+                .filter(condition -> !condition.reason().equals("WritesLost"))
+                .isPresent();
     }
 
     @Override

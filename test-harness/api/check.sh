@@ -7,7 +7,7 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=test-harness/local/lib/all.sh
 . "$ROOT/test-harness/local/lib/all.sh"
 
-RELEASED=(25bd4fb 6594c212 5df8ce65)
+RELEASED=(25bd4fb 6594c212 5df8ce65 4d58affc)
 JAPICMP=0.24.2
 MODULES=(core logging valkey-adapter k8s-adapter operator-app test-harness/sim)
 BASE=com.gomomento.valkey.operator

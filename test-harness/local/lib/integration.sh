@@ -18,7 +18,7 @@ prepare_integration_tests() {
     choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
     {
         prepare_parts operator
-        ensure_released_image
+        ensure_released_images
     } &
     beside=$!
     compile_integration_tests
@@ -114,7 +114,7 @@ export_facts() {
     export VALKEY_OPERATOR_IT_CONTAINERD_SOCKETS
     export VALKEY_OPERATOR_IT_AUDIT_LOG=$STATE/log/audit.jsonl # every request of the operator's service account
     export VALKEY_OPERATOR_IT_REPOSITORY=$ROOT
-    VALKEY_OPERATOR_IT_RELEASED=$(released_image_folder) # image.tar and deploy
+    VALKEY_OPERATOR_IT_RELEASED=$(released_image_folder) # with a commit appended, it has image.tar and deploy
     export VALKEY_OPERATOR_IT_RELEASED
     export_server_roots
 }

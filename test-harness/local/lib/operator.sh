@@ -75,38 +75,46 @@ make_operator_image() {
     tidy_images
 }
 
-# The last release. The test of upgrades runs its image, so that volumes and backups are written by that release's own programs.
-LAST_RELEASE=5df8ce65
+# The tests of upgrades run the images of these commits, so that volumes and backups are written by each release's own programs.
+# The class Release of the tests names them, too.
+RELEASES=(5df8ce65 4d58affc)
 
+# released_image_folder [COMMIT]: without a commit, how the path of each such folder begins.
 released_image_folder() {
-    echo "$CACHE/images/released-$LAST_RELEASE"
+    echo "$CACHE/images/released-${1:-}"
 }
 
+ensure_released_images() {
+    local commit
+    for commit in "${RELEASES[@]}"; do ensure_released_image "$commit"; done
+}
+
+# ensure_released_image COMMIT
 ensure_released_image() {
-    step "Image of commit $LAST_RELEASE"
-    [ -e "$(released_image_folder)/image.tar" ] || with_lock "$CACHE/operator.lock" 1800 make_released_image
+    step "Image of commit $1"
+    [ -e "$(released_image_folder "$1")/image.tar" ] || with_lock "$CACHE/operator.lock" 1800 make_released_image "$1"
     step_done
 }
 
 make_released_image() {
-    local work system tree
-    [ ! -e "$(released_image_folder)/image.tar" ] || return 0
-    git -C "$ROOT" cat-file -e "$LAST_RELEASE^{commit}" 2>/dev/null ||
-        die "commit $LAST_RELEASE is not in this clone; get the whole history with git fetch --unshallow"
+    local commit=$1 work system tree
+    [ ! -e "$(released_image_folder "$commit")/image.tar" ] || return 0
+    git -C "$ROOT" cat-file -e "$commit^{commit}" 2>/dev/null ||
+        die "commit $commit is not in this clone; get the whole history with git fetch --unshallow"
     work=$(new_image_folder)
     tree=$work/checkout
     mkdir "$tree"
-    git -C "$ROOT" archive "$LAST_RELEASE" | tar -x -C "$tree"
+    git -C "$ROOT" archive "$commit" | tar -x -C "$tree"
     system=$(system_folder)
     ensure_system_layers "$system"
     ROOT=$tree recipe_step operator amd64 "$work"
     cp -al "$system"/{base,runtime} "$work"
     ROOT=$tree recipe_step train amd64 "$work"
-    ROOT=$tree recipe_step pack amd64 "$work" "docker.io/local/valkey-operator:$LAST_RELEASE"
+    ROOT=$tree recipe_step pack amd64 "$work" "docker.io/local/valkey-operator:$commit"
     mv "$tree/deploy" "$work"
     rm -rf "${work:?}"/{base,runtime,libraries,operator,checkout}
     chmod 755 "$work"
-    mv -T "$work" "$(released_image_folder)"
+    mv -T "$work" "$(released_image_folder "$commit")"
 }
 
 ensure_system_layers() {

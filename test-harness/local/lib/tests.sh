@@ -275,7 +275,7 @@ with_status() {
 # command_bench NAME ARGUMENT...: hands over to test-harness/bench/NAME, with the same facts as integration tests
 # have. JMH's, which measure a class alone, need no instance, nor do those that say so: they start their own servers.
 command_bench() {
-    local name=${1:-} known
+    local name=${1:-} known commit
     known=$(find "$ROOT/test-harness/bench" -maxdepth 1 -type f -perm -100 ! -name '*.sh' -printf '%f ' 2>/dev/null || true)
     if [ -z "$name" ] || [ ! -x "$ROOT/test-harness/bench/$name" ]; then
         die "bench: no '$name'; there are: ${known:-none yet}"
@@ -286,7 +286,9 @@ command_bench() {
         export_server_roots
     elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running
-        if [[ " $* " == *" $LAST_RELEASE "* ]]; then ensure_released_image; fi
+        for commit in "${RELEASES[@]}"; do
+            if [[ " $* " == *" $commit "* ]]; then ensure_released_image "$commit"; fi
+        done
         export_facts
     fi
     PYTHONDONTWRITEBYTECODE=1 exec "$ROOT/test-harness/bench/$name" "$@"

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** The operator as shipped in {@code deploy}: its own service account, only the shipped rights, one Deployment for all. */
 public final class Operator {
@@ -19,8 +18,6 @@ public final class Operator {
 
     /** Its Deployment. */
     public static final String DEPLOYMENT = "valkey-operator";
-
-    private static final String LAST_RELEASE = "docker.io/local/valkey-operator:5df8ce65";
 
     private static final Duration START = Duration.ofSeconds(90);
 
@@ -52,24 +49,23 @@ public final class Operator {
         awaitRollout();
     }
 
-    /** Puts the image and the CRDs of commit 5df8ce65 in place of today's, until {@link #install}. */
-    public void installLastRelease(Machines machines) {
-        Path release = Path.of(
-                Objects.requireNonNull(System.getenv("VALKEY_OPERATOR_IT_RELEASED"), "run this with ./dev test it"));
-        machines.loadImage(release.resolve("image.tar"));
+    /** Puts the image and the CRDs of a release in place of today's, until {@link #install()}. */
+    public void install(Release release, Machines machines) {
+        Path folder = release.folder();
+        machines.loadImage(folder.resolve("image.tar"));
         scale(0);
         try {
-            String manifest = Files.readString(release.resolve("deploy/operator.yaml"))
-                    .replaceFirst("image: .*", "image: " + LAST_RELEASE);
-            Path file = Files.writeString(cluster.stateFolder().resolve("tmp/last-release.yaml"), manifest);
-            kubectl.run("apply", "-f", release.resolve("deploy/crds").toString(), "-f", file.toString());
+            String manifest = Files.readString(folder.resolve("deploy/operator.yaml"))
+                    .replaceFirst("image: .*", "image: " + release.image());
+            Path file = Files.writeString(cluster.stateFolder().resolve("tmp/release.yaml"), manifest);
+            kubectl.run("apply", "-f", folder.resolve("deploy/crds").toString(), "-f", file.toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         awaitRollout();
         String image = pods().getFirst().getSpec().getContainers().getFirst().getImage();
-        if (!image.equals(LAST_RELEASE)) {
-            throw new ScenarioFailure("the operator runs " + image + " instead of " + LAST_RELEASE);
+        if (!image.equals(release.image())) {
+            throw new ScenarioFailure("the operator runs " + image + " instead of " + release.image());
         }
     }
 

@@ -45,7 +45,7 @@ record Day(Shape before, Operation operation, Optional<Fault> fault, int afterPo
         return things.get(new SplittableRandom(31L * pick + choice.hashCode()).nextInt(things.size()));
     }
 
-    /** True if the disk is full before the operation begins. The last release of the operator is spared that, and so is a FLUSHALL. */
+    /** True if the disk is full before the operation begins. The earlier release of the operator is spared that, and so is a FLUSHALL. */
     boolean beginsWithFullDisk() {
         return has(Fault.FULL_DISK)
                 && operation != Operation.UPGRADE_OPERATOR

@@ -43,7 +43,7 @@ enum Operation {
     ADD_BACKUPS,
     /** Names another ValkeyConfig, which needs new pods. */
     CHANGE_CONFIG_REF,
-    /** Replaces the last release of the operator with today's. Only the first day of a week has it, for all clusters. */
+    /** Replaces an earlier release of the operator with today's. Only the first day of a week has it, for all clusters. */
     UPGRADE_OPERATOR;
 
     boolean suits(Shape shape) {

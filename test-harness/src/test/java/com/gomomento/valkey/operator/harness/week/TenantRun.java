@@ -68,7 +68,7 @@ final class TenantRun implements AutoCloseable {
     void form() {
         checks.comesBack();
         application.burst(FIRST_CHANGES);
-        // The last release takes no backup under a quota.
+        // The earlier release takes no backup under a quota.
         if (day.operation() != Operation.UPGRADE_OPERATOR) {
             ensureBackup();
         }

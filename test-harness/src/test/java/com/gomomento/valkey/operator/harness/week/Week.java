@@ -138,7 +138,7 @@ record Week(long seed, List<List<Day>> clusters, int millicoresOfAPod) {
                 .orElseThrow();
     }
 
-    boolean beginsWithLastRelease() {
+    boolean beginsWithEarlierRelease() {
         return clusters.getFirst().getFirst().operation() == Operation.UPGRADE_OPERATOR;
     }
 

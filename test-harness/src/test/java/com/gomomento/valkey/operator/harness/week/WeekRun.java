@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.harness.scenario.Authority;
 import com.gomomento.valkey.operator.harness.scenario.Bench;
 import com.gomomento.valkey.operator.harness.scenario.Machines;
 import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.Release;
 import com.gomomento.valkey.operator.harness.scenario.Scenario;
 import com.gomomento.valkey.operator.harness.scenario.Timeline;
 import java.io.IOException;
@@ -48,8 +49,8 @@ final class WeekRun {
     /** Returns a sentence for each failure. */
     List<String> run(Path scratch) {
         try {
-            if (week.beginsWithLastRelease()) {
-                bench.operator().installLastRelease(bench.machines());
+            if (week.beginsWithEarlierRelease()) {
+                bench.operator().install(Release.FORMAT_THREE, bench.machines());
             }
             bench.operator().scale(week.operators());
             setUp(scratch);
@@ -79,8 +80,8 @@ final class WeekRun {
                 bases.add(new BaseConfig(bench.client(), scenario.namespace() + "-base"));
             }
             Authority authority = Authority.root(scratch.resolve(scenario.namespace()));
-            // The last release does not know sidecars.
-            boolean sidecar = first.before().has(Feature.EXPORTER) && !week.beginsWithLastRelease();
+            // The earlier release does not know sidecars.
+            boolean sidecar = first.before().has(Feature.EXPORTER) && !week.beginsWithEarlierRelease();
             Specs specs =
                     new Specs(scenario.namespace(), first.before(), week.millicoresOfAPod(), sidecar, week.guide(i));
             Tenant tenant = new Tenant(scenario, specs, bases.getLast(), s3, authority);
@@ -92,7 +93,7 @@ final class WeekRun {
     private void play(int day) {
         Instant begin = Instant.now();
         each((i, run) -> run.prepare(week.clusters().get(i).get(day)));
-        if (day == 0 && week.beginsWithLastRelease()) {
+        if (day == 0 && week.beginsWithEarlierRelease()) {
             bench.operator().install();
             bench.operator().scale(week.operators());
         }

@@ -1,0 +1,94 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.access.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The image of a release makes clusters of both modes with users, TLS and volumes, and takes a backup. Today's operator replaces no
+ * pod, starts the clusters from their old volumes, and restores the old backup.
+ */
+final class UpgradeFromRelease {
+
+    private static final Duration LIMIT = Claims.LIMIT;
+
+    private UpgradeFromRelease() {}
+
+    static void check(Release release, Scenario scenario, Path folder) throws IOException, GeneralSecurityException {
+        try {
+            scenario.bench().operator().install(release, scenario.bench().machines());
+            upgrade(scenario, folder);
+        } finally {
+            scenario.bench().operator().install();
+        }
+    }
+
+    private static void upgrade(Scenario scenario, Path folder) throws IOException, GeneralSecurityException {
+        Backups backups = new Backups(scenario);
+        Authority ca = Authority.root(folder.resolve("ca"));
+        Map<String, Object> standalone = Map.of("mode", "Standalone");
+        Claims shop = create(scenario, ca, "shop", 2, 0, Map.of("backup", Map.of("store", backups.volume())));
+        Claims jobs = create(scenario, ca, "jobs", 1, 1, standalone);
+        Claims left = create(scenario, ca, "left", 1, 0, Map.of());
+        for (Claims claims : List.of(shop, jobs, left)) {
+            claims.active();
+            new ApplicationData(claims.cluster()).write();
+        }
+        backups.take("old", shop.cluster());
+        left.deleteCluster();
+        Set<String> shopPods = shop.cluster().podNames();
+        Set<String> jobsPods = jobs.cluster().podNames();
+
+        scenario.bench().operator().install();
+        for (Claims claims : List.of(shop, jobs)) {
+            Patience.until(
+                    LIMIT,
+                    "the spec to be stored",
+                    () -> !backups.status(claims.cluster(), "specInForce").isEmpty());
+            scenario.check(claims.cluster()).calmWithin(LIMIT, Duration.ofSeconds(3));
+            new ApplicationData(claims.cluster()).assertAll();
+        }
+        assertThat(shop.cluster().podNames()).isEqualTo(shopPods);
+        assertThat(jobs.cluster().podNames()).isEqualTo(jobsPods);
+
+        shop.killAll();
+        jobs.killAll();
+        create(scenario, ca, "left", 1, 0, Map.of());
+        Claims restored = create(
+                scenario, ca, "restored", 1, 0, Map.of("bootstrap", Map.of("restore", Map.of("backupRef", "old"))));
+        for (Claims claims : List.of(shop, jobs, left, restored)) {
+            claims.active();
+            new ApplicationData(claims.cluster()).assertAll();
+            assertThat(claims.condition("DataLost")).isEmpty();
+        }
+    }
+
+    private static Claims create(
+            Scenario scenario, Authority ca, String name, int shards, int replicas, Map<String, ?> more)
+            throws IOException, GeneralSecurityException {
+        String host = name + "." + scenario.namespace() + ".svc.cluster.local";
+        String extensions = Authority.extensions(host)
+                .replace(
+                        "DNS:" + host,
+                        "DNS:" + host + ",DNS:" + host.replaceFirst("\\.", "-primary.") + ",DNS:"
+                                + host.replaceFirst("\\.", "-replicas."));
+        TlsFiles files = ca.issue("valkey", Authority.P256, extensions, Duration.ZERO, Duration.ofDays(365));
+        scenario.secret(name + "-tls", files.data(""));
+        Map<String, Object> spec = Backups.spec(scenario.plainConfig(), shards, replicas, more);
+        spec.put("storage", Claims.STORAGE);
+        spec.put("tls", Map.of("secretRef", name + "-tls"));
+        spec.put("acl", List.of(Door.TESTER.binding(scenario.fullRole(), "*")));
+        return new Claims(
+                scenario,
+                scenario.handle(name)
+                        .through(Door.TESTER.over(Authority.trusting(files.authorities())))
+                        .create(spec));
+    }
+}

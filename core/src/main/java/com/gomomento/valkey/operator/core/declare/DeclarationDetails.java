@@ -155,9 +155,14 @@ public final class DeclarationDetails {
                 failover);
     }
 
-    /** Returns {@code spec.failover}. */
+    /** Returns {@code spec.failover} as it is written. */
     public FailoverPolicy failover() {
         return failover;
+    }
+
+    /** Returns {@code spec.failover} with the default that {@code spec.storage} implies. The operator acts on this policy. */
+    public FailoverPolicy effectiveFailover() {
+        return storage.isPresent() ? failover.forVolumes() : failover;
     }
 
     /** Returns a copy with another {@link #failover}. */

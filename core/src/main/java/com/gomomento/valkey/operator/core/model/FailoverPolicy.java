@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * {@code spec.failover}: how soon a primary that has fallen silent is given up.
  *
- * @param silenceSeconds how long a Kubernetes node must be silent, from 2 to 30; empty for the defaults
+ * @param silenceSeconds how long a Kubernetes node must be silent, from 2 to 30; empty for the defaults. Those of a cluster with
+ *     volumes are in {@link #forVolumes}.
  */
 public record FailoverPolicy(OnNodeLoss onNodeLoss, Optional<Integer> silenceSeconds) {
     /** The policy of a cluster without {@code spec.failover}. */
@@ -21,12 +22,20 @@ public record FailoverPolicy(OnNodeLoss onNodeLoss, Optional<Integer> silenceSec
     /** A takeover costs the old primary its pod, and nobody votes on it. */
     private static final int TAKEOVER_SECONDS = 4;
 
+    /** A short network partition, or the pause of a virtual machine for maintenance, is over by then. */
+    private static final int SECONDS_WITH_VOLUMES = 15;
+
     /** Refuses a silence outside of the limits. */
     public FailoverPolicy {
         silenceSeconds.ifPresent(seconds -> Check.that(
                 seconds >= LEAST_SECONDS && seconds <= MOST_SECONDS,
                 "spec.failover.silenceSeconds is " + seconds + ", allowed is " + LEAST_SECONDS + " to "
                         + MOST_SECONDS));
+    }
+
+    /** Returns what this policy means in a cluster with {@code spec.storage}, where the data matters more than some seconds. */
+    public FailoverPolicy forVolumes() {
+        return new FailoverPolicy(onNodeLoss, Optional.of(silenceSeconds.orElse(SECONDS_WITH_VOLUMES)));
     }
 
     /** True if the operator acts on its own evidence. */

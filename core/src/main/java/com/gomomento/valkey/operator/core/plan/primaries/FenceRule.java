@@ -16,7 +16,7 @@ import java.time.Instant;
  *
  * <p>Action: delete its pod. From then on the primary is dead for good, and a replica can take over.
  *
- * <p>Evidence: for 4 s, the operator and the replicas have not reached it, and the API server does not reach its kubelet or does not
+ * <p>Evidence: for 4 s, or 15 s with volumes, the operator and the replicas have not reached it, and the API server does not reach its kubelet or does not
  * call its pod Ready. With {@code WaitForKubernetes}, the pod must not be Ready, and the time is 30 s. A replica had nearly all data
  * when the silence began.
  *

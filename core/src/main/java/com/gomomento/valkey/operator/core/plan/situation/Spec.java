@@ -110,8 +110,9 @@ public final class Spec {
         return declared.details().bootstrap();
     }
 
+    /** Returns {@code spec.failover}, with the longer default of a cluster with volumes. */
     public FailoverPolicy failover() {
-        return declared.details().failover();
+        return declared.details().effectiveFailover();
     }
 
     public MoverResources moverResources() {

@@ -60,6 +60,15 @@ final class NodeLossElection {
                 .map(heir -> new Failover(heir.getKey(), heir.getValue().id(), primary.id(), Failover.Mode.TAKEOVER));
     }
 
+    /** True if the replica knows that most primaries call its primary failed. It then stands for election by itself, if it may. */
+    static boolean isDueInValkey(Failover failover, Observation seen) {
+        return seen.report(failover.node()) instanceof Reachable heir
+                && heir.view()
+                        .of(failover.primary())
+                        .filter(line -> line.health() == MemberBelief.Health.FAILED)
+                        .isPresent();
+    }
+
     private static boolean hasVoters(Reachable heir, Suspect primary) {
         List<MemberBelief> voters = heir.view().voters();
         long reached = voters.stream()

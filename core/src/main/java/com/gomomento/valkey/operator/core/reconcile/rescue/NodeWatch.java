@@ -39,6 +39,7 @@ public final class NodeWatch {
     private final ClusterKey key;
     private final KubernetesView view;
     private final FailoverPolicy policy;
+    private final boolean valkeyElectsFirst;
     private final InstantSource clock;
 
     /** Creates the watch for one step. Without {@code all}, or unless the cluster wants fast failovers, it finds nothing. */
@@ -48,11 +49,14 @@ public final class NodeWatch {
         this.clock = clock;
         // The step has not yet chosen between the written and the stored spec, so the more patient one counts.
         this.policy = SpecInForce.eitherOf(cluster.declaration(), cluster.published())
-                .map(DeclarationDetails::failover)
+                .map(DeclarationDetails::effectiveFailover)
                 .max(Comparator.comparing((FailoverPolicy asked) -> !asked.isFast())
                         .thenComparing(FailoverPolicy::beforeTakeover)
                         .thenComparing(FailoverPolicy::beforeElection))
                 .orElseThrow();
+        this.valkeyElectsFirst = SpecInForce.eitherOf(cluster.declaration(), cluster.published())
+                .anyMatch(spec -> spec.storage().isPresent()
+                        && spec.failover().silenceSeconds().isEmpty());
         boolean wanted = policy.isFast() && ChangeGate.isOpen(cluster.declaration());
         this.inquiries = all.filter(_ -> wanted);
         all.ifPresent(running -> running.leaveIf(
@@ -61,6 +65,11 @@ public final class NodeWatch {
 
     FailoverPolicy policy() {
         return policy;
+    }
+
+    /** True if the operator starts no election before Valkey's own, however long {@code cluster-node-timeout} is. */
+    boolean valkeyElectsFirst() {
+        return valkeyElectsFirst;
     }
 
     /** True if silent primaries are reported. */

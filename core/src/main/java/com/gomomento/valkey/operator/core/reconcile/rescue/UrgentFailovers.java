@@ -241,6 +241,7 @@ public final class UrgentFailovers {
         lost.keySet().removeIf(name -> observation.report(name) instanceof Reachable);
         lost.forEach((name, silence) -> Observations.recordedId(observation.kubernetes(), name)
                 .flatMap(id -> NodeLossElection.of(Suspect.of(name, id, observation), observation, silence))
+                .filter(failover -> !nodes.valkeyElectsFirst() || NodeLossElection.isDueInValkey(failover, observation))
                 .filter(failover -> !isPending(failover.key()))
                 .ifPresent(failover -> note(
                         failover,

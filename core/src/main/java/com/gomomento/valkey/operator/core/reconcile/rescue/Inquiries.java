@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.rescue;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -8,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class Inquiries {
     }
 
     /**
-     * So many clusters wait for a failover on a Kubernetes node that has been silent for this long.
+     * So many clusters wait for a failover on a Kubernetes node, and the last of them has been silent for this long.
      *
      * @param hadPrimary false if the cluster that asks has had only replicas there
      */
@@ -58,24 +59,21 @@ public final class Inquiries {
     }
 
     /** Begins or joins an inquiry, after a primary has been silent for {@code proven}. */
-    synchronized void open(Suspicion suspicion, Duration proven, InstantSource clock) {
-        Inquiry running = byMachine.get(suspicion.machine());
-        if (running != null) {
-            running.add(suspicion);
-            return;
+    synchronized void open(Suspicion suspicion, Duration proven, Journal journal, InstantSource clock) {
+        boolean runs = byMachine.containsKey(suspicion.machine());
+        Inquiry inquiry = byMachine.computeIfAbsent(suspicion.machine(), Inquiry::new);
+        inquiry.add(suspicion, proven, journal, clock.instant());
+        if (!runs) {
+            knock(inquiry, clock);
         }
-        Inquiry inquiry = new Inquiry(suspicion.machine(), proven, clock.instant());
-        inquiry.add(suspicion);
-        byMachine.put(suspicion.machine(), inquiry);
-        knock(inquiry, clock);
     }
 
     /** Takes a cluster out of the inquiries in which its suspicion is over. */
     synchronized void leaveIf(ClusterKey cluster, Predicate<Suspicion> over) {
         for (Inquiry inquiry : byMachine.values()) {
-            if (inquiry.suspicionOf(cluster).filter(over).isPresent()) {
-                inquiry.remove(cluster);
-            }
+            inquiry.silenceOf(cluster)
+                    .filter(silence -> over.test(silence.suspicion()))
+                    .ifPresent(inquiry::end);
         }
     }
 
@@ -85,18 +83,28 @@ public final class Inquiries {
     }
 
     private void knock(Inquiry inquiry, InstantSource clock) {
-        Collection<Suspicion> suspicions = inquiry.suspicions();
-        port.knock(inquiry.nextKnock(), answered -> knocked(inquiry, suspicions, answered, clock));
+        Inquiry.Round round = inquiry.nextRound();
+        for (Inquiry.Knock knock : round.knocks()) {
+            port.knock(knock.pods(), answered -> knocked(inquiry, round, knock, answered, clock));
+        }
     }
 
     private synchronized void knocked(
-            Inquiry inquiry, Collection<Suspicion> suspicions, boolean answered, InstantSource clock) {
+            Inquiry inquiry, Inquiry.Round round, Inquiry.Knock knock, boolean answered, InstantSource clock) {
         Instant now = clock.instant();
-        if (answered || inquiry.isOver()) {
-            end(inquiry, answered, now);
+        inquiry.knocked(round, knock, answered);
+        if (answered && inquiry.end(knock.silence())) {
+            noteReturn(knock.silence(), now);
+        }
+        if (!round.isComplete()) {
             return;
         }
-        inquiry.wentUnanswered(suspicions, now);
+        inquiry.count(round, now);
+        inquiry.silences().stream().filter(ClusterSilence::isOver).forEach(inquiry::end);
+        if (inquiry.silences().isEmpty()) {
+            byMachine.remove(inquiry.machine());
+            return;
+        }
         knock(inquiry, clock);
         for (Inquiry.Question question : inquiry.nextQuestions()) {
             kubelets.ask(question.cluster(), question.pod(), reached -> heard(inquiry, question, reached));
@@ -108,16 +116,15 @@ public final class Inquiries {
         inquiry.heard(question, answered);
     }
 
-    private void end(Inquiry inquiry, boolean answered, Instant now) {
-        byMachine.remove(inquiry.machine());
-
+    private void noteReturn(ClusterSilence silence, Instant now) {
+        ClusterKey cluster = silence.suspicion().cluster();
         returned.values().removeIf(at -> at.plus(RETURNING).isBefore(now));
-        if (answered && inquiry.hasFoundSilence()) {
-            inquiry.suspicions().forEach(suspicion -> returned.put(suspicion.cluster(), now));
+        if (silence.knocks() > 0) {
+            returned.put(cluster, now);
         }
-        if (answered && (inquiry.hasFoundSilence() || inquiry.isNews())) {
+        if (silence.knocks() > 0 || silence.isNews()) {
             // An old primary may be back, or a primary may hang.
-            inquiry.suspicions().forEach(suspicion -> wake.accept(suspicion.cluster()));
+            wake.accept(cluster);
         }
     }
 
@@ -129,46 +136,65 @@ public final class Inquiries {
     /** True if the knocks show that asking this server would only take time. */
     synchronized boolean isSilent(ClusterKey cluster, Target server, Instant now) {
         return byMachine.values().stream()
-                .anyMatch(inquiry -> inquiry.isSilent(cluster, now)
-                        && inquiry.suspicionOf(cluster)
-                                .filter(suspicion -> suspicion.covers(server.name(), server.ip()))
-                                .isPresent());
+                .anyMatch(inquiry -> inquiry.silenceOf(cluster)
+                        .filter(silence -> inquiry.isSilent(silence, now)
+                                && silence.suspicion().covers(server.name(), server.ip()))
+                        .isPresent());
     }
 
     /** Returns the cluster's part in each inquiry that has found it silent together with other clusters, even if the last knock is late. */
     synchronized List<Part> shared(ClusterKey cluster, Instant now) {
         return byMachine.values().stream()
-                .filter(inquiry -> inquiry.others(cluster) > 0)
-                .flatMap(inquiry -> inquiry.suspicionOf(cluster).stream()
-                        .map(suspicion -> new Part(suspicion, inquiry.silence(now), inquiry.others(cluster))))
+                .filter(inquiry -> inquiry.others() > 0)
+                .flatMap(inquiry -> inquiry.silenceOf(cluster).stream()
+                        .filter(silence -> silence.confirmed)
+                        .map(silence -> new Part(silence.suspicion(), silence.length(now), inquiry.others())))
                 .toList();
     }
 
     /** Notes whether a cluster waits for its failover. */
     synchronized void noteWaiting(Suspicion suspicion, boolean waits) {
-        Optional.ofNullable(byMachine.get(suspicion.machine()))
-                .ifPresent(inquiry -> inquiry.noteWaiting(suspicion.cluster(), waits));
+        silenceOf(suspicion).ifPresent(silence -> silence.done = !waits);
     }
 
-    /** Returns the failovers that a Kubernetes node still needs; empty if there is no inquiry into it. */
+    /** Notes for the log whether the replicas miss the primaries, too. */
+    synchronized void noteReplicas(Suspicion suspicion, boolean agree) {
+        silenceOf(suspicion).ifPresent(silence -> silence.replicasDisagree = !agree);
+    }
+
+    private Optional<ClusterSilence> silenceOf(Suspicion suspicion) {
+        return Optional.ofNullable(byMachine.get(suspicion.machine()))
+                .flatMap(inquiry -> inquiry.silenceOf(suspicion.cluster()));
+    }
+
+    /** Returns the failovers that a Kubernetes node needs soon; empty if no cluster waits for one. */
     synchronized Optional<Queue> queueOn(String machine, ClusterKey cluster, Instant now) {
-        return Optional.ofNullable(byMachine.get(machine))
-                .map(inquiry -> new Queue(
-                        inquiry.waiting(),
-                        inquiry.silence(now),
-                        inquiry.suspicionOf(cluster).isPresent()));
+        Inquiry inquiry = byMachine.get(machine);
+        if (inquiry == null) {
+            return Optional.empty();
+        }
+        List<Duration> waiting = inquiry.silences().stream()
+                .filter(silence -> silence.knocks() > 0 && !silence.done)
+                .map(silence -> new Part(silence.suspicion(), silence.length(now), inquiry.others()))
+                .filter(Triage::isNear)
+                .map(Part::silence)
+                .toList();
+        return waiting.stream()
+                .min(Comparator.naturalOrder())
+                .map(youngest -> new Queue(
+                        waiting.size(), youngest, inquiry.silenceOf(cluster).isPresent()));
     }
 
     /** Returns the lost Kubernetes nodes of a cluster. If the last knock is too old, the next one wakes the cluster again. */
     synchronized List<Finding> findings(ClusterKey cluster, Instant now) {
         List<Finding> findings = new ArrayList<>();
         for (Inquiry inquiry : byMachine.values()) {
-            inquiry.suspicionOf(cluster).ifPresent(suspicion -> {
-                Inquiry.Verdict verdict = inquiry.verdict(suspicion, now);
+            inquiry.silenceOf(cluster).ifPresent(silence -> {
+                Inquiry.Verdict verdict = inquiry.verdict(silence, now);
                 if (verdict == Inquiry.Verdict.NOTHING) {
-                    inquiry.tellAgain(cluster);
+                    silence.told = verdict;
                 } else {
-                    findings.add(new Finding(suspicion, verdict, inquiry.silence(now)));
+                    findings.add(new Finding(silence.suspicion(), verdict, silence.length(now)));
                 }
             });
         }

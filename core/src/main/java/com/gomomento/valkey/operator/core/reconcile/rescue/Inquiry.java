@@ -2,25 +2,25 @@ package com.gomomento.valkey.operator.core.reconcile.rescue;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.port.SilencePort;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Gathers the evidence that one Kubernetes node is lost, for all clusters with a silent primary there. It is not thread-safe.
+ * Gathers the evidence that one Kubernetes node is lost, for all clusters with a silent primary there. The clusters share the knocks and the
+ * requests, and each has its own {@link ClusterSilence}. It is not thread-safe.
  *
  * <ol>
  *   <li>Knocks at its pods go unanswered. They are counted and not timed, so an operator that stands still gathers nothing.
@@ -29,41 +29,55 @@ import java.util.stream.Stream;
  * </ol>
  */
 final class Inquiry {
-    private static final int PODS_A_KNOCK = 3;
 
-    private static final int KNOCKS_A_SECOND = knocksIn(Duration.ofSeconds(1));
+    private static final int CLUSTERS_A_ROUND = 3;
+    private static final int KNOCKS_A_SECOND = ClusterSilence.knocksIn(Duration.ofSeconds(1));
 
     /** An older knock proves nothing about the present. */
     private static final Duration FRESH = Duration.ofMillis(500);
 
-    /** A dead Kubernetes node may keep its pods for days, and an old primary that returns later is found by the steps. */
-    private static final int MOST_KNOCKS = knocksIn(Duration.ofMinutes(5));
+    /** Whose pod a request names. The requests of one cluster may fail alone, for example without the right in its namespace. */
+    private static final Comparator<ClusterSilence> BEST_TO_ASK =
+            Comparator.comparingInt(ClusterSilence::failedQuestions).thenComparingInt(ClusterSilence::knocks);
 
     private final String machine;
-    private final Instant silentFrom;
-    private final int credit;
-    private final SortedMap<ClusterKey, Suspicion> suspicions = new TreeMap<>();
+    private final SortedMap<ClusterKey, ClusterSilence> silences = new TreeMap<>();
 
-    /** The clusters whose own pods have left a knock unanswered. The pods of other clusters may be silent for reasons of their own. */
-    private final Set<ClusterKey> knockedAt = new HashSet<>();
-
-    /** After how many knocks each kubelet was last asked. */
+    /** After how many rounds each kubelet was last asked. */
     private final Map<String, Integer> askedAt = new HashMap<>();
 
     private final List<Question> pending = new ArrayList<>();
-    private final Set<String> reachedKubelets = new HashSet<>();
-    /** The verdict for which each cluster was last woken. */
-    private final Map<ClusterKey, Verdict> told = new HashMap<>();
 
-    /** The clusters whose last step has not waited for a failover that is near. */
-    private final Set<ClusterKey> done = new HashSet<>();
-
-    private boolean kubeletSilent;
-    private int knocks;
+    private int rounds;
     private Instant lastKnock = Instant.EPOCH;
 
-    /** A request for the log of a pod on a Kubernetes node, which is sent after so many knocks. */
+    /** A request for the log of a pod on a Kubernetes node, which is sent after so many rounds. */
     record Question(String machine, ClusterKey cluster, NodeName pod, int sentAt) {}
+
+    /** A knock at the pods of one cluster, so that an answer tells whose silence is over. */
+    record Knock(ClusterSilence silence, List<Target> pods) {}
+
+    /** Knocks that begin together. The round counts for the clusters that were in the inquiry at that moment. */
+    static final class Round {
+        private final List<ClusterSilence> members;
+        private final List<Knock> knocks;
+        private final List<Knock> unanswered = new ArrayList<>();
+        private int results;
+        private boolean somebodyReturned;
+
+        private Round(List<ClusterSilence> members, List<Knock> knocks) {
+            this.members = members;
+            this.knocks = knocks;
+        }
+
+        List<Knock> knocks() {
+            return knocks;
+        }
+
+        boolean isComplete() {
+            return results == knocks.size();
+        }
+    }
 
     /** What a cluster may do. */
     enum Verdict {
@@ -72,172 +86,162 @@ final class Inquiry {
         TAKE_OVER
     }
 
-    /** Begins an inquiry after a primary has been silent for {@code proven}. */
-    Inquiry(String machine, Duration proven, Instant now) {
+    Inquiry(String machine) {
         this.machine = machine;
-        this.silentFrom = now.minus(proven);
-        this.credit = knocksIn(proven);
-    }
-
-    private static int knocksIn(Duration time) {
-        return (int) time.dividedBy(SilencePort.KNOCK);
     }
 
     String machine() {
         return machine;
     }
 
-    Collection<Suspicion> suspicions() {
-        return List.copyOf(suspicions.values());
+    List<ClusterSilence> silences() {
+        return List.copyOf(silences.values());
     }
 
-    Optional<Suspicion> suspicionOf(ClusterKey cluster) {
-        return Optional.ofNullable(suspicions.get(cluster));
+    Optional<ClusterSilence> silenceOf(ClusterKey cluster) {
+        return Optional.ofNullable(silences.get(cluster));
     }
 
-    void add(Suspicion suspicion) {
-        Suspicion before = suspicions.put(suspicion.cluster(), suspicion);
-        if (before != null && !before.pods().containsAll(suspicion.pods())) {
-            knockedAt.remove(suspicion.cluster());
+    /** Adds a cluster whose primary has been silent for {@code proven}, unless its silence is being counted already. */
+    void add(Suspicion suspicion, Duration proven, Journal journal, Instant now) {
+        ClusterSilence known = silences.get(suspicion.cluster());
+        if (known == null || !known.goesOnWith(suspicion)) {
+            silences.put(suspicion.cluster(), new ClusterSilence(suspicion, proven, journal, now));
         }
     }
 
-    void remove(ClusterKey cluster) {
-        suspicions.remove(cluster);
-        told.remove(cluster);
-        knockedAt.remove(cluster);
-        done.remove(cluster);
+    /** Takes a cluster out of the inquiry. Returns false if this silence has ended before. */
+    boolean end(ClusterSilence silence) {
+        boolean ends = silences.remove(silence.suspicion().cluster(), silence);
+        if (ends) {
+            silence.logEnd(lastKnock);
+        }
+        return ends;
     }
 
-    void noteWaiting(ClusterKey cluster, boolean waits) {
-        if (waits) {
-            done.remove(cluster);
-        } else if (suspicions.containsKey(cluster)) {
-            done.add(cluster);
+    /** Returns how many other clusters are in the inquiry. */
+    int others() {
+        return silences.size() - 1;
+    }
+
+    /** Begins a round of knocks: at three clusters that take turns, and at those that need a knock of their own. */
+    Round nextRound() {
+        List<ClusterSilence> all = silences();
+        Set<ClusterSilence> inTurn = new HashSet<>();
+        for (int i = 0; i < CLUSTERS_A_ROUND; i++) {
+            inTurn.add(all.get((rounds * CLUSTERS_A_ROUND + i) % all.size()));
+        }
+        return new Round(
+                all,
+                all.stream()
+                        .filter(silence -> inTurn.contains(silence) || silence.needsOwnKnock())
+                        .map(silence -> new Knock(silence, silence.suspicion().pods()))
+                        .toList());
+    }
+
+    /** Notes the result of a knock. If silent pods answer again, the Kubernetes node may be back, and the next round asks all clusters. */
+    void knocked(Round round, Knock knock, boolean answered) {
+        round.results++;
+        if (!answered) {
+            round.unanswered.add(knock);
+        } else if (knock.silence().confirmed) {
+            round.somebodyReturned = true;
+            silences.values().forEach(silence -> silence.confirmed = false);
         }
     }
 
-    /** Returns how many clusters wait for a failover. */
-    int waiting() {
-        return hasFoundSilence() ? suspicions.size() - done.size() : 0;
-    }
-
-    /** Returns how many other clusters are in the inquiry; 0 until this cluster's own pods have left a knock unanswered. */
-    int others(ClusterKey cluster) {
-        return knockedAt.contains(cluster) ? suspicions.size() - 1 : 0;
-    }
-
-    boolean isOver() {
-        return suspicions.isEmpty() || knocks >= MOST_KNOCKS;
-    }
-
-    /** True if a knock has gone unanswered. */
-    boolean hasFoundSilence() {
-        return knocks > 0;
-    }
-
-    /** True if a held connection has begun the inquiry, so that no step knows of the silence. */
-    boolean isNews() {
-        return credit >= knocksIn(SilencePort.REPORTED_AFTER);
-    }
-
-    /** Returns the pods for the next knock: three that take turns, and those of the clusters that have just joined. */
-    List<Target> nextKnock() {
-        List<Target> all = suspicions.values().stream()
-                .flatMap(suspicion -> suspicion.pods().stream())
-                .toList();
-        return Stream.concat(
-                        IntStream.range(0, PODS_A_KNOCK)
-                                .mapToObj(i -> all.get((knocks * PODS_A_KNOCK + i) % all.size())),
-                        suspicions.values().stream()
-                                .filter(suspicion -> !knockedAt.contains(suspicion.cluster()))
-                                .flatMap(suspicion -> suspicion.pods().stream()))
-                .distinct()
-                .toList();
-    }
-
-    /** Counts a knock that began when the inquiry had these suspicions. */
-    void wentUnanswered(Collection<Suspicion> before, Instant now) {
-        knocks++;
+    /** Counts a complete round. One in which all knocks were answered has taken no time, and does not count. */
+    void count(Round round, Instant now) {
+        if (round.unanswered.isEmpty()) {
+            return;
+        }
+        rounds++;
         lastKnock = now;
-        before.stream()
-                .filter(then -> suspicionOf(then.cluster())
-                        .filter(same -> then.pods().containsAll(same.pods()))
-                        .isPresent())
-                .forEach(then -> knockedAt.add(then.cluster()));
+        round.members.forEach(ClusterSilence::countKnock);
+        round.unanswered.forEach(knock -> knock.silence().confirmed = !round.somebodyReturned);
         // One request may hang on a broken connection to the API server.
-        List<Question> hanging = pending.stream()
+        List<Question> hanging = hanging();
+        if (hanging.size() > 1 && rounds - hanging.getFirst().sentAt() >= KNOCKS_A_SECOND) {
+            round.members.forEach(
+                    silence -> silence.kubeletHangs(rounds - hanging.getFirst().sentAt()));
+        }
+    }
+
+    private List<Question> hanging() {
+        return pending.stream()
                 .filter(question -> question.machine().equals(machine))
                 .toList();
-        kubeletSilent |= hanging.size() > 1 && knocks - hanging.getFirst().sentAt() >= KNOCKS_A_SECOND;
     }
 
-    /** Returns the requests to send now, and notes them as sent. A kubelet is asked again with a pause that grows. */
+    /** Returns the requests to send now, and notes them as sent. */
     List<Question> nextQuestions() {
-        List<Question> questions = new ArrayList<>();
-        for (Suspicion suspicion : suspicions.values()) {
-            SortedMap<String, NodeName> pods = new TreeMap<>(suspicion.witnesses());
-            pods.keySet().removeAll(reachedKubelets);
-            pods.put(machine, suspicion.primary().name());
-            pods.forEach((node, pod) -> {
-                Integer last = askedAt.get(node);
-                if (last == null || knocks - last >= Math.max(KNOCKS_A_SECOND / 2, knocks / 4)) {
-                    askedAt.put(node, knocks);
-                    questions.add(new Question(node, suspicion.cluster(), pod, knocks));
-                }
-            });
+        SortedMap<String, List<ClusterSilence>> interested = new TreeMap<>();
+        for (ClusterSilence silence : silences.values()) {
+            interested.computeIfAbsent(machine, _ -> new ArrayList<>()).add(silence);
+            silence.suspicion().witnesses().keySet().stream()
+                    .filter(witness -> !silence.hasReached(witness))
+                    .forEach(witness -> interested
+                            .computeIfAbsent(witness, _ -> new ArrayList<>())
+                            .add(silence));
         }
+        List<Question> questions = new ArrayList<>();
+        interested.forEach((node, clusters) -> {
+            Integer last = askedAt.get(node);
+            if (last == null || rounds - last >= pause(node, clusters)) {
+                Suspicion asked =
+                        clusters.stream().min(BEST_TO_ASK).orElseThrow().suspicion();
+                NodeName pod = node.equals(machine)
+                        ? asked.primary().name()
+                        : Objects.requireNonNull(asked.witnesses().get(node));
+                askedAt.put(node, rounds);
+                questions.add(new Question(node, asked.cluster(), pod, rounds));
+            }
+        });
         pending.addAll(questions);
         return questions;
+    }
+
+    /**
+     * Returns after how many rounds a kubelet is asked again. The pause grows with the youngest silence. A request that hangs gets its second
+     * one soon, because it ends after some seconds, and two would never hang together with a long pause between them.
+     */
+    private int pause(String node, List<ClusterSilence> clusters) {
+        boolean needsSecond = node.equals(machine)
+                && hanging().size() == 1
+                && !clusters.stream().allMatch(ClusterSilence::isKubeletSilent);
+        int youngest = clusters.stream().mapToInt(ClusterSilence::knocks).min().orElseThrow();
+        return Math.max(KNOCKS_A_SECOND / 2, needsSecond ? 0 : youngest / 4);
     }
 
     void heard(Question question, boolean answered) {
         pending.remove(question);
         if (answered) {
             pending.removeIf(other -> other.machine().equals(question.machine()));
-            reachedKubelets.add(question.machine());
-            kubeletSilent &= !question.machine().equals(machine);
+            silences.values().forEach(silence -> silence.kubeletAnswered(question.machine()));
+        } else {
+            silenceOf(question.cluster()).ifPresent(ClusterSilence::questionFailed);
         }
     }
 
     /** True if the pods of this cluster are silent at this moment. */
-    boolean isSilent(ClusterKey cluster, Instant now) {
-        return knockedAt.contains(cluster)
-                && Duration.between(lastKnock, now).abs().compareTo(FRESH) <= 0;
+    boolean isSilent(ClusterSilence silence, Instant now) {
+        return silence.confirmed && Duration.between(lastKnock, now).abs().compareTo(FRESH) <= 0;
     }
 
-    Verdict verdict(Suspicion suspicion, Instant now) {
-        if (!isSilent(suspicion.cluster(), now)
-                || !kubeletSilent
-                || !reachedKubelets.containsAll(suspicion.witnesses().keySet())) {
-            return Verdict.NOTHING;
-        }
-        if (credit + knocks >= knocksIn(suspicion.policy().beforeTakeover())) {
-            return Verdict.TAKE_OVER;
-        }
-        return suspicion.mayElect()
-                        && credit + knocks >= knocksIn(suspicion.policy().beforeElection())
-                ? Verdict.ELECT
-                : Verdict.NOTHING;
+    Verdict verdict(ClusterSilence silence, Instant now) {
+        return isSilent(silence, now) ? silence.verdict() : Verdict.NOTHING;
     }
 
     /** Returns the clusters that may do something else than when they were last told, and notes them as told. */
     List<ClusterKey> newVerdicts(Instant now) {
         List<ClusterKey> news = new ArrayList<>();
-        for (Suspicion suspicion : suspicions.values()) {
-            Verdict verdict = verdict(suspicion, now);
-            if (told.put(suspicion.cluster(), verdict) != verdict && verdict != Verdict.NOTHING) {
-                news.add(suspicion.cluster());
+        for (ClusterSilence silence : silences.values()) {
+            Verdict verdict = verdict(silence, now);
+            if (silence.told != verdict && verdict != Verdict.NOTHING) {
+                news.add(silence.suspicion().cluster());
             }
+            silence.told = verdict;
         }
         return news;
-    }
-
-    void tellAgain(ClusterKey cluster) {
-        told.remove(cluster);
-    }
-
-    Duration silence(Instant now) {
-        return Duration.between(silentFrom, now);
     }
 }

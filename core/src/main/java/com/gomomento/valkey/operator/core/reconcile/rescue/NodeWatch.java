@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
@@ -21,6 +22,7 @@ import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -94,10 +96,18 @@ public final class NodeWatch {
 
     /** Returns the observation with {@link PodDetails#nodeSilence} on the pods of the Kubernetes nodes that may be given up. */
     public Observation addFindings(Observation seen) {
-        List<Inquiries.Finding> findings = findings().stream()
-                .filter(finding -> finding.verdict() == Inquiry.Verdict.TAKE_OVER
-                        && isConfirmedByReplicas(finding.suspicion(), seen))
-                .toList();
+        List<Inquiries.Finding> findings = new ArrayList<>();
+        for (Inquiries.Finding finding : findings()) {
+            List<Reachable> replicas = replicasOf(finding.suspicion(), seen);
+            // If a replica still hears from a primary there, the operator may be cut off while a kubelet is down.
+            boolean missed = replicas.stream()
+                    .allMatch(replica ->
+                            Guards.misses(replica, replica.self().primary().orElseThrow()));
+            inquiries.orElseThrow().noteReplicas(finding.suspicion(), missed);
+            if (finding.verdict() == Inquiry.Verdict.TAKE_OVER && missed && !replicas.isEmpty()) {
+                findings.add(finding);
+            }
+        }
         if (findings.isEmpty()) {
             return seen;
         }
@@ -111,19 +121,14 @@ public final class NodeWatch {
         return new Observation(seen.kubernetes().withPods(pods), seen.reports(), seen.access());
     }
 
-    /** False if a replica still hears from a primary there. Then the operator may be cut off while a kubelet is down. */
-    private boolean isConfirmedByReplicas(Suspicion suspicion, Observation seen) {
+    private List<Reachable> replicasOf(Suspicion suspicion, Observation seen) {
         Set<NodeId> there = suspicion.pods().stream()
                 .flatMap(pod -> Observations.recordedId(view, pod.name()).stream())
                 .collect(Collectors.toSet());
-        List<Reachable> replicas = Observations.answering(seen.reports()).values().stream()
+        return Observations.answering(seen.reports()).values().stream()
                 .filter(server ->
                         server.self().primary().filter(there::contains).isPresent())
                 .toList();
-        return !replicas.isEmpty()
-                && replicas.stream()
-                        .allMatch(replica ->
-                                Guards.misses(replica, replica.self().primary().orElseThrow()));
     }
 
     /** Returns the part of the plan that can't wait while other clusters need a failover, too; empty if the whole plan runs. */
@@ -142,8 +147,11 @@ public final class NodeWatch {
     private Optional<Plan> failover(Plan plan, Observation seen, Inquiries running) {
         for (Inquiries.Part part : running.shared(key, clock.instant())) {
             Optional<Plan> failover = Triage.of(plan, seen, part);
-            running.noteWaiting(part.suspicion(), failover.isPresent() && Triage.isNear(part));
-            if (failover.isPresent()) {
+            running.noteWaiting(part.suspicion(), failover.isPresent());
+            // While all clusters there sit out a long silenceSeconds, their statuses delay no failover.
+            if (failover.isPresent()
+                    && running.queueOn(part.suspicion().machine(), key, clock.instant())
+                            .isPresent()) {
                 return failover;
             }
         }
@@ -155,7 +163,7 @@ public final class NodeWatch {
     }
 
     /** Reports the primaries that this step could not connect to. An operator that has just started holds no connection to them. */
-    void reportSilent(Observation seen, SortedMap<NodeName, Target> targets) {
+    void reportSilent(Observation seen, SortedMap<NodeName, Target> targets, Journal journal) {
         seen.reports().forEach((name, report) -> {
             boolean stays = Optional.ofNullable(view.pods().get(name))
                     .filter(pod -> !pod.terminating())
@@ -165,7 +173,7 @@ public final class NodeWatch {
                     && !report.equals(NodeReport.Unreachable.OPERATOR_LATE)
                     && stays
                     && Observations.isRecordedPrimary(view, name)) {
-                suspect(Objects.requireNonNull(targets.get(name)), TIMED_OUT);
+                suspect(Objects.requireNonNull(targets.get(name)), TIMED_OUT, journal);
             }
         });
     }
@@ -175,16 +183,16 @@ public final class NodeWatch {
      *
      * @param pings true if nobody else would notice that a primary hangs
      */
-    Optional<SilencePort.Watch> of(List<Target> primaries, boolean pings) {
+    Optional<SilencePort.Watch> of(List<Target> primaries, boolean pings, Journal journal) {
         return inquiries.map(_ -> new SilencePort.Watch(
                 pings,
                 name -> primaries.stream()
                         .filter(primary -> primary.name().equals(name))
-                        .forEach(primary -> suspect(primary, SilencePort.REPORTED_AFTER))));
+                        .forEach(primary -> suspect(primary, SilencePort.REPORTED_AFTER, journal))));
     }
 
-    private void suspect(Target primary, Duration proven) {
+    private void suspect(Target primary, Duration proven, Journal journal) {
         inquiries.ifPresent(running -> Suspicion.of(key, policy, view, primary.name(), primary)
-                .ifPresent(suspicion -> running.open(suspicion, proven, clock)));
+                .ifPresent(suspicion -> running.open(suspicion, proven, journal, clock)));
     }
 }

@@ -157,7 +157,7 @@ public final class UrgentFailovers {
             return;
         }
         FailoverPort failovers = port.get();
-        nodes.reportSilent(observation, context.targets());
+        nodes.reportSilent(observation, context.targets(), context.journal());
         electOnLostNodes(observation, failovers);
         Set<NodeId> followed = new HashSet<>();
         SortedMap<NodeName, NodeId> primaries = new TreeMap<>();
@@ -228,7 +228,7 @@ public final class UrgentFailovers {
                 failovers,
                 name,
                 () -> Suspect.of(name, Objects.requireNonNull(primaries.get(name)), observe.get()));
-        nodes.of(servers, nobodyVotes)
+        nodes.of(servers, nobodyVotes, context.journal())
                 .ifPresentOrElse(
                         watch -> failovers.silences().orElseThrow().hold(context.key(), servers, hungUp, watch),
                         () -> failovers.hold(context.key(), servers, hungUp));

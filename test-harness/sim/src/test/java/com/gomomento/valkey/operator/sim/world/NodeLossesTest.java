@@ -138,13 +138,7 @@ class NodeLossesTest {
         List<Stage> lost = new ArrayList<>();
         List<StatusWrite> statuses = new ArrayList<>();
         world.timeline().after(FAULT_AT, () -> {
-            stages(world)
-                    .collect(Collectors.groupingBy(
-                            stage -> stage.primary().machine(), TreeMap::new, Collectors.toList()))
-                    .values()
-                    .stream()
-                    .max(Comparator.comparingInt(List::size))
-                    .ifPresent(lost::addAll);
+            lost.addAll(onBusiestMachine(world));
             world.invariants().faultAhead();
             kill(lost.getFirst());
             world.api().listen(change -> {
@@ -171,6 +165,49 @@ class NodeLossesTest {
         assertThat(lost).hasSizeGreaterThanOrEqualTo(primaries);
         assertThat(statuses).isNotEmpty();
         return statuses;
+    }
+
+    /** The operator can't reach the other cluster, as behind a NetworkPolicy. So an inquiry runs long before the Kubernetes node dies. */
+    @ParameterizedTest
+    @ValueSource(longs = {4_000, 25_000})
+    void anotherClustersSilenceDoesNotChangeAFailover(long earlierBy) {
+        List<Scenario.ClusterPlan> clusters = Stream.of("a", "b", "c", "d")
+                .map(name -> new Scenario.ClusterPlan(new ClusterKey("shop", name), "9.1.2", 1, 1, Reach.STANDALONE))
+                .toList();
+        World world = new World(new Scenario(1, 1, 3, clusters, List.of(), OVER_AT + earlierBy), false);
+        List<Boolean> promoted = new ArrayList<>();
+        world.timeline().after(FAULT_AT, () -> {
+            List<Stage> neighbours = onBusiestMachine(world);
+            Stage hidden = neighbours.getFirst();
+            Stage victim = neighbours.get(1);
+            world.invariants().faultAhead();
+            world.operators()
+                    .getFirst()
+                    .commandWeather()
+                    .cutOff(hidden.primary().ip());
+            world.operators()
+                    .getFirst()
+                    .commandWeather()
+                    .cutOff(hidden.replica().ip());
+            victim.until(earlierBy, () -> kill(victim));
+            Server heir = victim.server(victim.replica());
+            for (long millis : List.of(3_000L, 9_000L)) {
+                victim.until(
+                        earlierBy + millis, () -> promoted.add(!heir.ownSlots().isEmpty()));
+            }
+        });
+
+        assertThat(Course.run(world).violation()).isEmpty();
+        assertThat(promoted).containsExactly(false, true);
+    }
+
+    private static List<Stage> onBusiestMachine(World world) {
+        return stages(world)
+                .collect(Collectors.groupingBy(stage -> stage.primary().machine(), TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElseThrow();
     }
 
     @Test

@@ -21,7 +21,9 @@ public final class FaultCount {
     private final Timeline timeline;
     private final List<BooleanSupplier> causes = new ArrayList<>();
     private Tier tier = Tier.ONE;
+    private Tier highest = Tier.THREE;
     private int total;
+    private Runnable onStrike = () -> {};
     private int open;
     private long troubledAtMillis;
 
@@ -44,8 +46,29 @@ public final class FaultCount {
         return open == 0;
     }
 
+    /** Lets {@link #admits} keep the world from rising above a tier. */
+    public void limitTo(Tier limit) {
+        highest = limit;
+    }
+
+    /** True if so many more faults may strike now. */
+    public boolean admits(int more) {
+        return highest == Tier.THREE || open + more <= highest.number();
+    }
+
+    /** True if a cluster may be deleted now. */
+    public boolean admitsADeletion() {
+        return highest == Tier.THREE || areOver();
+    }
+
+    /** Calls {@code listener} just before each fault is counted. */
+    public void onStrike(Runnable listener) {
+        onStrike = listener;
+    }
+
     /** A fault strikes now. It is one fault, however many pods it hits. */
     public void strike() {
+        onStrike.run();
         total++;
         open++;
         troubledAtMillis = timeline.nowMillis();

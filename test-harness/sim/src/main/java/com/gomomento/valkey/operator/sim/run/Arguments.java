@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.run;
 
+import com.gomomento.valkey.operator.sim.check.Tier;
 import com.gomomento.valkey.operator.sim.world.Scenario;
 import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.util.Iterator;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The arguments of the command line.
@@ -21,13 +23,13 @@ import java.util.TreeSet;
 record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
 
     static final String SHARDED = "sharded";
-    private static final String MIXED = "mixed";
+    private static final String TIERS = "tiers";
 
     private static final long DEFAULT_SEEDS = 300;
     private static final long NANOS_PER_MINUTE = 60_000_000_000L;
-    private static final Set<String> FLAGS = Set.of("--trace", "--probe", "--small-scope");
+    private static final Set<String> FLAGS = Set.of("--trace", "--probe", "--small-scope", "--no-shrink");
     private static final Set<String> VALUES =
-            Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story", "--worlds");
+            Set.of("--seeds", "--from", "--minutes", "--seed", "--hash", "--story", "--worlds", "--tier", "--world");
 
     static Arguments read(String... args) {
         Arguments read = new Arguments(new TreeSet<>(), new TreeMap<>());
@@ -42,6 +44,10 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
                 throw new IllegalArgumentException(word + " is not known or needs a value; allowed are "
                         + new TreeSet<>(FLAGS) + " and, with a value, " + new TreeSet<>(VALUES));
             }
+        }
+        if (read.values.containsKey("--tier") && !read.worlds().equals(TIERS)) {
+            throw new IllegalArgumentException(
+                    "--tier draws worlds of its own, so it does not go with --worlds " + read.worlds());
         }
         return read;
     }
@@ -68,7 +74,9 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
     /** Returns the scenario of a seed, for the kind of clusters that {@code --worlds} names. */
     Scenario draw(long seed) {
         return switch (worlds()) {
-            case MIXED -> Scenarios.drawMixed(seed);
+            case TIERS ->
+                tier().map(tier -> Scenarios.drawInTier(seed, tier)).orElseGet(() -> Scenarios.drawInAnyTier(seed));
+            case "mixed" -> Scenarios.drawMixed(seed);
             case SHARDED -> Scenarios.draw(seed);
             case "standalone" -> Scenarios.drawStandalone(seed);
             case "external" -> Scenarios.drawExternal(seed);
@@ -77,17 +85,40 @@ record Arguments(SortedSet<String> flags, SortedMap<String, String> values) {
             case "rollouts" -> Scenarios.drawRollouts(seed);
             default ->
                 throw new IllegalArgumentException("--worlds is '" + worlds()
-                        + "', allowed are mixed, sharded, standalone, external, backups, volumes and rollouts");
+                        + "', allowed are tiers, mixed, sharded, standalone, external, backups, volumes and rollouts");
         };
     }
 
     String worlds() {
-        return values.getOrDefault("--worlds", MIXED);
+        return values.getOrDefault("--worlds", TIERS);
     }
 
-    /** Returns the only seed to run. */
-    OptionalLong seed() {
-        return number("--seed");
+    private Optional<Tier> tier() {
+        return Optional.ofNullable(values.get("--tier"))
+                .map(number -> Stream.of(Tier.values())
+                        .filter(tier -> number.equals(Integer.toString(tier.number())))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("--tier is '" + number + "', allowed are 1, 2 and 3")));
+    }
+
+    /** Returns the options that make a seed draw the same world again. */
+    String drawing() {
+        return tier().map(tier -> "--tier " + tier.number()).orElse("--worlds " + worlds());
+    }
+
+    /** Returns the only world to run. */
+    Optional<Scenario> world() {
+        if (values.containsKey("--world")) {
+            return Optional.of(Scenarios.read(values.get("--world")));
+        }
+        OptionalLong seed = number("--seed");
+        return seed.isPresent() ? Optional.of(draw(seed.getAsLong())) : Optional.empty();
+    }
+
+    /** True if a world that fails is to be made smaller. */
+    boolean shrinks() {
+        return !flags.contains("--no-shrink");
     }
 
     /** Returns the only seed to run if just the hash of its history is to be printed. */

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.sim.world.Journeys;
 import com.gomomento.valkey.operator.sim.world.Probe;
 import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
 import com.gomomento.valkey.operator.sim.world.Trace;
 import java.io.PrintStream;
 import java.util.Iterator;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -42,7 +44,8 @@ public final class Simulate {
      * Runs what the arguments ask for.
      *
      * @param args {@code --seeds N [--from S]}, {@code --minutes M [--from S]}, {@code --seed S [--trace]},
-     *     {@code --story NAME}, {@code --probe}, {@code --small-scope} or {@code --hash S}. With seeds, {@code --worlds} chooses the kind of clusters.
+     *     {@code --world WORDS [--trace]}, {@code --story NAME}, {@code --probe}, {@code --small-scope} or {@code --hash S}. With seeds, {@code --tier} or {@code --worlds} chooses
+     *     the kind of worlds. {@code --no-shrink} leaves a failing world as it is.
      */
     public static void main(String[] args) {
         Simulate simulate = new Simulate(System.out);
@@ -72,10 +75,7 @@ public final class Simulate {
             out.println(Course.run(arguments.draw(seed), false).trace().hash());
             return true;
         }
-        if (arguments.seed().isPresent()) {
-            return one(arguments);
-        }
-        return many(arguments);
+        return arguments.world().map(world -> one(world, arguments)).orElseGet(() -> many(arguments));
     }
 
     private boolean story(String name) {
@@ -137,39 +137,27 @@ public final class Simulate {
         return failed == 0;
     }
 
-    private boolean one(Arguments arguments) {
-        long seed = arguments.seed().getAsLong();
-        boolean trace = arguments.trace();
-        Scenario scenario = arguments.draw(seed);
-        Course.Result result = Course.run(scenario, trace);
-        if (trace) {
-            result.trace().lines().forEach(line -> out.println(line));
-        }
-        describe(scenario);
+    private boolean one(Scenario scenario, Arguments arguments) {
+        Course.Result result = Course.run(scenario, arguments.trace());
+        result.trace().lines().forEach(out::println);
+        out.println(Scenarios.write(scenario));
+        out.println(result.tier() + ", " + result.faults() + " faults, trace "
+                + result.trace().hash() + ", " + result.endedMillis() / 1000 + " s of virtual time");
         result.violation().ifPresent(violation -> {
-            out.println();
-            tell(arguments, result, violation);
+            tell(result, violation);
             if (violation.getCause() != null) {
                 violation.getCause().printStackTrace(out);
             }
-            out.println();
-            out.println("Happenings that are enough to make it fail:");
-            Scenario small = Shrinker.shrink(scenario, violation);
-            small.happenings().forEach(happening -> out.println("  " + happening));
+            if (arguments.shrinks()) {
+                shrink(result);
+            }
         });
-        out.println(result.tier() + ", " + result.faults() + " faults, trace "
-                + result.trace().hash() + ", " + result.endedMillis() / 1000 + " s of virtual time");
         return result.violation().isEmpty();
-    }
-
-    private void describe(Scenario scenario) {
-        out.println("seed " + scenario.seed() + ": " + scenario.operators() + " operators, " + scenario.machines()
-                + " machines, clusters " + scenario.clusters());
-        scenario.happenings().forEach(happening -> out.println("  " + happening));
     }
 
     private boolean many(Arguments arguments) {
         Tally tally = new Tally();
+        Map<String, Course.Result> firstFailures = new TreeMap<>();
         long started = System.nanoTime();
         // Worlds share nothing, so they run on all cores. Their results come in the order of the seeds.
         LongStream.iterate(0, begun -> arguments.goesOn(begun, System.nanoTime() - started), begun -> begun + 1)
@@ -177,7 +165,12 @@ public final class Simulate {
                 .gather(Gatherers.mapConcurrent(SEEDS_AHEAD, scenario -> Course.run(scenario, false)))
                 .forEach(result -> {
                     tally.add(result);
-                    result.violation().ifPresent(violation -> tell(arguments, result, violation));
+                    result.violation().ifPresent(violation -> {
+                        tell(result, violation);
+                        out.println("  replay: ./dev sim --seed "
+                                + result.scenario().seed() + " --trace " + arguments.drawing());
+                        firstFailures.putIfAbsent(violation.invariant(), result);
+                    });
                     if (tally.seeds() % SEEDS_PER_PROGRESS == 0) {
                         out.println(tally.seeds() + " seeds so far, " + tally.failed() + " failed");
                     }
@@ -194,13 +187,23 @@ public final class Simulate {
                 arguments.from(),
                 tally.failed(),
                 tally.seeds() / minutes));
+        if (arguments.shrinks()) {
+            // Shrinking takes dozens of runs, and one bug can fail hundreds of worlds.
+            firstFailures.values().forEach(this::shrink);
+        }
         return tally.failed() == 0 && neverReached.isEmpty();
     }
 
-    private void tell(Arguments arguments, Course.Result result, Violation violation) {
-        long seed = result.scenario().seed();
-        out.println("seed " + seed + " failed in " + result.tier() + " at "
+    private void tell(Course.Result result, Violation violation) {
+        out.println("seed " + result.scenario().seed() + " failed in " + result.tier() + " at "
                 + new Trace.Line(result.endedMillis(), "", "").toString().strip() + ": " + violation.getMessage());
-        out.println("  replay: ./dev sim --seed " + seed + " --trace --worlds " + arguments.worlds());
+    }
+
+    private void shrink(Course.Result failed) {
+        Course.Result small = Shrinker.shrink(failed);
+        out.println("The smallest world that fails like seed "
+                + failed.scenario().seed() + " has " + small.faults() + " faults and is of " + small.tier() + ": "
+                + small.violation().orElseThrow().getMessage());
+        out.println("  replay: ./dev sim --trace --no-shrink --world '" + Scenarios.write(small.scenario()) + "'");
     }
 }

@@ -28,7 +28,7 @@ final class BackupScenarios {
     private BackupScenarios() {}
 
     /** The names of scheduled backups allow one a minute at most. */
-    private record EveryMinute(int second) implements Schedule {
+    record EveryMinute(int second) implements Schedule {
         @Override
         public Optional<Instant> after(Instant instant) {
             Instant due = instant.truncatedTo(ChronoUnit.MINUTES).plusSeconds(second);

@@ -141,6 +141,10 @@ final class BackupUsers {
         return key;
     }
 
+    void askForRestore(Dice chance) {
+        restores.goBack(chance);
+    }
+
     void changeMind(Dice chance) {
         List<Stored> clusters = world.truth().clusters();
         List<Stored> backups = world.api().list(Kind.BACKUP).stream()

@@ -60,6 +60,7 @@ final class Backups implements MoverListener {
     void strike(Happening.Kind kind, Dice dice) {
         switch (kind) {
             case WISH_BACKUP -> users.askForBackup(dice);
+            case WISH_RESTORE -> users.askForRestore(dice);
             case WISH_RETENTION -> users.changeMind(dice);
             default -> faults.strike(kind, dice);
         }

@@ -2,7 +2,10 @@ package com.gomomento.valkey.operator.sim.world;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.check.FaultCount;
+import com.gomomento.valkey.operator.sim.check.Goal;
 import com.gomomento.valkey.operator.sim.check.Roster;
+import com.gomomento.valkey.operator.sim.check.Tier;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -23,11 +26,13 @@ import java.util.Optional;
 final class Faults {
 
     private static final long MEBIBYTE = 1 << 20;
+    private static final long ASK_AGAIN_MILLIS = 250;
 
     private final World world;
     private final Users users;
     private final ImageUsers images;
     private final Partitions partitions;
+    private final MachineFaults machines;
     private final List<Runnable> repairs = new ArrayList<>();
     private boolean healed;
 
@@ -36,8 +41,26 @@ final class Faults {
         this.users = new Users(world);
         this.images = new ImageUsers(world, users);
         this.partitions = new Partitions(world);
+        this.machines = new MachineFaults(world, this);
         Ports ports = world.network().ports();
         ports.onBacklog(new ReadinessProbes(world.machines(), world.api(), world.timeline(), ports::isFull)::notice);
+        FaultCount count = world.truth().faults();
+        count.onStrike(() -> world.count("fault " + moment()));
+        if (world.scenario().has(Trait.AT_MOST_TIER_1)) {
+            count.limitTo(Tier.ONE);
+        } else if (world.scenario().has(Trait.AT_MOST_TIER_2)) {
+            count.limitTo(Tier.TWO);
+        }
+    }
+
+    /** Says what a fault that strikes now falls into. */
+    private String moment() {
+        if (!world.truth().faults().areOver()) {
+            return "during a fault";
+        }
+        boolean calm = new Goal(world.truth()).firstGap().isEmpty()
+                && world.api().list(Kind.MOVER).isEmpty();
+        return calm ? "in a calm" : "in a change";
     }
 
     /** Ends all faults for good. The users' last specs stay. */
@@ -55,7 +78,31 @@ final class Faults {
         world.backups().ifPresent(Backups::heal);
     }
 
+    /** Lets a happening wait for as long as it would lift the world above its tier. It is left out if the faults end first. */
     void strike(Happening happening) {
+        if (isAdmitted(happening.kind())) {
+            apply(happening);
+            return;
+        }
+        world.timeline().after(ASK_AGAIN_MILLIS, () -> {
+            if (!healed) {
+                strike(happening);
+            }
+        });
+    }
+
+    private boolean isAdmitted(Happening.Kind kind) {
+        FaultCount count = world.truth().faults();
+        return switch (kind) {
+            // A user who has asked for an older version may create the cluster again.
+            case WISH_DELETE, WISH_AGAIN, WISH_VERSION -> count.admitsADeletion();
+            case CUT_IN_FAILOVER, MACHINE_AWAY -> count.admits(2);
+            case POWER_CUT, FULL_DISK, STORE_DOWN -> count.admits(1);
+            default -> count.admits(1) || !(kind.strikesAtOnce() || PrimaryFaults.KINDS.contains(kind));
+        };
+    }
+
+    private void apply(Happening happening) {
         world.invariants().faultAhead();
         Dice dice = new Dice(happening.salt());
         if (happening.kind().strikesAtOnce()) {
@@ -64,7 +111,14 @@ final class Faults {
         switch (happening.kind()) {
             case KILL_SERVER, FREEZE_SERVER, DELETE_POD, EVICT_POD, CUT_LINK -> onServer(happening.kind(), dice);
             case KILL_MACHINE, CUT_MACHINE, DRAIN_MACHINE, SHUT_DOWN_MACHINE, DELETE_NODE ->
-                onMachine(happening.kind(), dice);
+                machines.strike(happening.kind(), dice);
+            case KILL_PRIMARY,
+                    FREEZE_PRIMARY,
+                    CUT_PRIMARY_OFF,
+                    PARTITION_PRIMARY,
+                    POWER_OFF_PRIMARY,
+                    KILL_PRIMARY_MACHINE ->
+                new PrimaryFaults(world, this, machines, partitions).strike(happening.kind(), dice);
             case TAINT_MACHINES -> lasting(dice, 5_000, 20_000, world.machines().taintAll());
             case KILL_ALL_SERVERS, KILL_MAJORITY, KILL_SHARD -> onCluster(happening.kind(), dice);
             case CRASH_OPERATOR,
@@ -100,8 +154,14 @@ final class Faults {
                 deleteOne(dice, List.of(Kind.SERVICE, Kind.CONFIG_MAP, Kind.SECRET, Kind.DISRUPTION_BUDGET));
             case DELETE_RECORD -> deleteOne(dice, List.of(Kind.NODE));
             case PARTITION -> lasting(dice, 1_000, 70_000, partitions.begin(dice));
-            case WISH_BACKUP, WISH_RETENTION, END_MOVER, ZOMBIE_MOVER, KILL_UNDER_MOVER, STORE_DOWN, STORE_SLOW ->
-                world.backups().ifPresent(backups -> backups.strike(happening.kind(), dice));
+            case WISH_BACKUP,
+                    WISH_RESTORE,
+                    WISH_RETENTION,
+                    END_MOVER,
+                    ZOMBIE_MOVER,
+                    KILL_UNDER_MOVER,
+                    STORE_DOWN,
+                    STORE_SLOW -> world.backups().ifPresent(backups -> backups.strike(happening.kind(), dice));
             case DELETE_ALL_PODS,
                     POWER_CUT,
                     CUT_IN_RESHARDING,
@@ -140,9 +200,16 @@ final class Faults {
         world.trace().tell("fault", what);
     }
 
-    private void lasting(Dice dice, long least, long most, Runnable end) {
+    void atHeal(Runnable end) {
         repairs.add(end);
-        long millis = dice.between(least, most);
+    }
+
+    void lasting(Dice dice, long least, long most, Runnable end) {
+        lasting(dice.between(least, most), end);
+    }
+
+    void lasting(long millis, Runnable end) {
+        atHeal(end);
         world.truth().faults().lastsFor(millis);
         world.timeline().after(millis, end);
     }
@@ -173,70 +240,6 @@ final class Faults {
     private void cutLink(Machines.Container one, Machines.Container other, Dice dice) {
         world.network().cut(one.ip(), other.ip());
         lasting(dice, 1_000, 40_000, () -> world.network().mend(one.ip(), other.ip()));
-    }
-
-    private void onMachine(Happening.Kind kind, Dice dice) {
-        if (world.machines().up().isEmpty()) {
-            return;
-        }
-        String machine = dice.pick(world.machines().up());
-        tell(kind + " " + machine);
-        if (kind == Happening.Kind.KILL_MACHINE) {
-            if (dice.chance(500)) {
-                tell("no connection is closed");
-                world.machines()
-                        .on(machine)
-                        .forEach(container -> world.network().silence(container.ip()));
-            }
-            world.machines().killMachine(machine);
-            return;
-        }
-        if (kind == Happening.Kind.DRAIN_MACHINE) {
-            repairs.add(world.machines().drain(machine, dice));
-            world.truth()
-                    .faults()
-                    .lastsWhile(() -> !world.machines().on(machine).isEmpty());
-            return;
-        }
-        if (kind == Happening.Kind.SHUT_DOWN_MACHINE) {
-            lasting(dice, 5_000, 20_000, world.machines().shutDown(machine, dice));
-            return;
-        }
-        if (kind == Happening.Kind.DELETE_NODE) {
-            lasting(dice, 60_000, 90_000, () -> world.machines().reconnect(machine));
-            world.machines().deleteNode(machine);
-            return;
-        }
-        long millis = dice.between(1_000, 45_000);
-        if (dice.chance(300)) {
-            lasting(dice, 10_000, 90_000, () -> world.machines().reconnect(machine));
-            boolean forced = dice.chance(400);
-            tell("only the kubelet of " + machine + " is cut off" + (forced ? ", and its Node is deleted" : ""));
-            world.machines().cutKubeletOff(machine, forced);
-            return;
-        }
-        List<String> inside = world.machines().on(machine).stream()
-                .map(Machines.Container::ip)
-                .toList();
-        List<String> outside = world.machines().containers().stream()
-                .map(Machines.Container::ip)
-                .filter(ip -> !inside.contains(ip))
-                .toList();
-        inside.forEach(in -> {
-            outside.forEach(out -> world.network().cut(in, out));
-            world.operators().forEach(operator -> operator.commandWeather().cutOff(in));
-        });
-        Runnable back = () -> {
-            inside.forEach(in -> {
-                outside.forEach(out -> world.network().mend(in, out));
-                world.operators().forEach(operator -> operator.commandWeather().mend(in));
-            });
-            world.machines().reconnect(machine);
-        };
-        world.machines().cutOff(machine);
-        repairs.add(back);
-        world.truth().faults().lastsFor(millis);
-        world.timeline().after(millis, back);
     }
 
     private void onCluster(Happening.Kind kind, Dice dice) {

@@ -159,7 +159,21 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** The user asks for a newer version of Valkey, or for an older one and corrects that later. */
         WISH_VERSION,
         /** The user adds a module to all ValkeyImages, perhaps under a wrong name at first. */
-        WISH_MODULE;
+        WISH_MODULE,
+        /** The user asks a running cluster to go back to a backup. */
+        WISH_RESTORE,
+        /** The process of a primary is killed. */
+        KILL_PRIMARY,
+        /** The process of a primary is frozen for a while. */
+        FREEZE_PRIMARY,
+        /** The Kubernetes node of a primary is cut off from everything but its clients for a while. */
+        CUT_PRIMARY_OFF,
+        /** As {@link #PARTITION}, around the Kubernetes node of a primary. */
+        PARTITION_PRIMARY,
+        /** The Kubernetes node of a primary has no power for a while. */
+        POWER_OFF_PRIMARY,
+        /** The Kubernetes node of a primary dies for good. */
+        KILL_PRIMARY_MACHINE;
 
         /** True for a fault that counts at the time of its happening. Other faults look for a victim or wait for their moment first. */
         boolean strikesAtOnce() {

@@ -28,7 +28,7 @@ final class MixedScenarios {
     private static final int MOST_PODS = 8;
 
     /** What a world may have, and how many of 1000 worlds have it. Add new ones at the end. */
-    private enum Feature {
+    enum Feature {
         STANDALONE(300),
         SECOND_CLUSTER(200),
         SECOND_OPERATOR(350),
@@ -69,6 +69,10 @@ final class MixedScenarios {
     /** Returns a world with some faults of {@code plain}, and with the features of its seed. */
     static Scenario from(Scenario plain) {
         return new MixedScenarios(plain).draw();
+    }
+
+    static Set<Feature> featuresOf(Scenario plain) {
+        return new MixedScenarios(plain).features;
     }
 
     private Scenario draw() {

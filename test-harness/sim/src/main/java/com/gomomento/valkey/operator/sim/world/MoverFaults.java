@@ -66,7 +66,7 @@ final class MoverFaults {
             return false;
         }
         Runnable fault = () -> {
-            if (!healed) {
+            if (!healed && world.truth().faults().admits(1)) {
                 world.invariants().faultAhead();
                 world.trace().tell("fault", kind + " " + mover);
                 world.truth().faults().strike();
@@ -115,7 +115,7 @@ final class MoverFaults {
         }
         if (dice.chance(800)) {
             world.timeline().after(dice.below(3_000), () -> {
-                if (!healed) {
+                if (!healed && world.truth().faults().admits(1)) {
                     world.truth().faults().strike();
                     delete(mover, dice);
                 }

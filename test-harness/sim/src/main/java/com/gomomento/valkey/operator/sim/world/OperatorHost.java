@@ -141,7 +141,7 @@ final class OperatorHost {
         operator.ifPresent(SimOperator::wrote);
         if (writesUntilCrash > 0) {
             writesUntilCrash--;
-            if (writesUntilCrash == 0) {
+            if (writesUntilCrash == 0 && faults.admits(1)) {
                 faults.strike();
                 crash(restartMillis);
             }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Cuts the pods of one Kubernetes node off from all others, with each operator on either side. Kubernetes notices nothing. */
 final class Partitions {
@@ -43,16 +44,35 @@ final class Partitions {
         if (world.network().partition().isPresent() || world.machines().up().isEmpty()) {
             return () -> {};
         }
-        machine = dice.pick(world.machines().up());
+        return around(dice.pick(world.machines().up()), dice);
+    }
+
+    /** Same, around this Kubernetes node. */
+    Runnable around(String name, Dice dice) {
+        return divide(
+                name,
+                dice.pick(List.of(Effect.RESET, Effect.RESET, Effect.DROP, Effect.STALL)),
+                () -> dice.chance(600));
+    }
+
+    /** Same. All packets are dropped, and all operators are outside. */
+    Runnable dropAround(String name) {
+        return divide(name, Effect.DROP, () -> false);
+    }
+
+    private Runnable divide(String name, Effect effect, BooleanSupplier operatorIsInside) {
+        if (world.network().partition().isPresent()) {
+            return () -> {};
+        }
+        machine = name;
         inside.clear();
         world.machines().on(machine).forEach(container -> inside.add(container.ip()));
-        Partition line =
-                new Partition(inside, dice.pick(List.of(Effect.RESET, Effect.RESET, Effect.DROP, Effect.STALL)));
+        Partition line = new Partition(inside, effect);
         world.trace().tell("fault", "PARTITION " + line.effect() + " around " + machine);
         world.network().divide(line);
         Set<Boolean> sides = new HashSet<>();
         for (OperatorHost operator : world.operators()) {
-            boolean within = dice.chance(600);
+            boolean within = operatorIsInside.getAsBoolean();
             sides.add(within);
             world.trace().tell("fault", "an operator is " + (within ? "on " : "not on ") + machine);
             operator.commandWeather().divide(line, within);

@@ -74,7 +74,7 @@ final class PowerCuts {
 
     private void cutWithin(int mostMillis, Dice dice) {
         world.timeline().after(dice.below(mostMillis), () -> {
-            if (!healed) {
+            if (!healed && world.truth().faults().admits(1)) {
                 world.invariants().faultAhead();
                 cut(dice);
             }

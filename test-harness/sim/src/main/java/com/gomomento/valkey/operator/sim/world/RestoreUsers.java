@@ -24,6 +24,9 @@ final class RestoreUsers {
     }
 
     void begin() {
+        if (!world.scenario().has(Trait.RESTORES)) {
+            return;
+        }
         long last = world.scenario().healMillis() - 1;
         for (int left = dice.chance(400) && last > FIRST_MILLIS ? 1 + dice.below(5) : 0; left > 0; left--) {
             world.timeline().after(dice.between(FIRST_MILLIS, last), this::act);
@@ -52,6 +55,17 @@ final class RestoreUsers {
                         .toList();
                 ask(cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names));
             }
+        }
+    }
+
+    /** Asks any cluster to go back to any backup. */
+    void goBack(Dice chance) {
+        List<Stored> clusters = world.truth().clusters();
+        List<Stored> backups = world.api().list(Kind.BACKUP).stream()
+                .filter(backup -> backup.backup().isGood())
+                .toList();
+        if (!clusters.isEmpty() && !backups.isEmpty()) {
+            ask(chance.pick(clusters), chance.pick(backups).key().name());
         }
     }
 

@@ -3,8 +3,11 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Everything that decides how a world runs. Equal scenarios give equal histories.
@@ -17,6 +20,7 @@ import java.util.Optional;
  * @param healMillis when all faults end for good
  * @param probe a disturbance at an exact step; usually empty
  * @param memory how full the servers are
+ * @param traits what holds for the whole world; the constructors without it take them from the seed
  */
 public record Scenario(
         long seed,
@@ -26,12 +30,14 @@ public record Scenario(
         List<Happening> happenings,
         long healMillis,
         Optional<Probe> probe,
-        MemoryPlan memory) {
+        MemoryPlan memory,
+        Set<Trait> traits) {
 
-    /** Copies the lists. */
+    /** Copies the collections. */
     public Scenario {
         clusters = List.copyOf(clusters);
         happenings = List.copyOf(happenings);
+        traits = Collections.unmodifiableSet(new TreeSet<>(traits));
     }
 
     /**
@@ -80,22 +86,49 @@ public record Scenario(
         this(seed, operators, machines, clusters, happenings, healMillis, probe, MemoryPlan.EMPTY);
     }
 
+    /** Creates a scenario with the traits of its seed. */
+    public Scenario(
+            long seed,
+            int operators,
+            int machines,
+            List<ClusterPlan> clusters,
+            List<Happening> happenings,
+            long healMillis,
+            Optional<Probe> probe,
+            MemoryPlan memory) {
+        this(seed, operators, machines, clusters, happenings, healMillis, probe, memory, Trait.of(seed));
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
     boolean has(Happening.Kind kind) {
         return happenings.stream().anyMatch(happening -> happening.kind() == kind);
     }
 
     /** Returns a copy with other happenings. */
     public Scenario with(List<Happening> others) {
-        return new Scenario(seed, operators, machines, clusters, others, healMillis, probe, memory);
+        return new Scenario(seed, operators, machines, clusters, others, healMillis, probe, memory, traits);
     }
 
     /** Returns a copy with a probe. */
     public Scenario with(Probe other) {
-        return new Scenario(seed, operators, machines, clusters, happenings, healMillis, Optional.of(other), memory);
+        return new Scenario(
+                seed, operators, machines, clusters, happenings, healMillis, Optional.of(other), memory, traits);
     }
 
     /** Returns a copy with servers that are as full as this. */
     public Scenario with(MemoryPlan other) {
-        return new Scenario(seed, operators, machines, clusters, happenings, healMillis, probe, other);
+        return new Scenario(seed, operators, machines, clusters, happenings, healMillis, probe, other, traits);
+    }
+
+    /** Returns a copy with other traits. */
+    public Scenario with(Set<Trait> others) {
+        return new Scenario(seed, operators, machines, clusters, happenings, healMillis, probe, memory, others);
+    }
+
+    Scenario healingAt(long millis) {
+        return new Scenario(seed, operators, machines, clusters, happenings, millis, probe, memory, traits);
     }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.check.Tier;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
 import com.gomomento.valkey.operator.sim.valkey.Workload;
 import com.gomomento.valkey.operator.sim.world.Happening.Kind;
@@ -51,6 +52,10 @@ public final class Scenarios {
     /** Kinds that only mixed worlds draw. */
     static final Set<Kind> OF_MIXED_WORLDS =
             Collections.unmodifiableSet(EnumSet.range(Kind.STARVE_OPERATOR, Kind.WISH_MODULE));
+
+    /** Kinds that only the worlds of a tier draw. */
+    static final Set<Kind> OF_TIERS =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.range(Kind.KILL_SERVER, Kind.WISH_MODULE)));
 
     /** Whether {@link #draw} fills servers, too. */
     private static final boolean WITH_FULL_SERVERS = Boolean.getBoolean("full-servers");
@@ -115,6 +120,37 @@ public final class Scenarios {
     /** Returns a small scenario with any mix of all features, and with the faults of each. */
     public static Scenario drawMixed(long seed) {
         return MixedScenarios.from(drawEmpty(seed));
+    }
+
+    /**
+     * Returns a small scenario with any mix of all features, in which the faults of a tier fall into a change. Only a server that
+     * runs out of memory can lift it above that tier. It stays below if its faults don't overlap.
+     */
+    public static Scenario drawInTier(long seed, Tier tier) {
+        return TierScenarios.from(drawEmpty(seed), tier);
+    }
+
+    /** Same, with a tier that the seed chooses: of 100 scenarios, 45 are of tier 1 and 35 of tier 2. */
+    public static Scenario drawInAnyTier(long seed) {
+        return drawInTier(seed, TierScenarios.tierOf(seed));
+    }
+
+    /**
+     * Returns a drawn scenario as one line of words.
+     *
+     * @throws IllegalArgumentException if it has something that no seed draws, such as a probe
+     */
+    public static String write(Scenario scenario) {
+        return WorldText.write(scenario);
+    }
+
+    /**
+     * Returns the scenario that {@link #write} has written. Later builds read the same one, whatever they draw from its seed.
+     *
+     * @throws IllegalArgumentException if a word is unknown
+     */
+    public static Scenario read(String words) {
+        return WorldText.read(words);
     }
 
     private static Scenario reaching(Scenario scenario, UnaryOperator<Scenario.ClusterPlan> how) {
@@ -188,6 +224,7 @@ public final class Scenarios {
                     && !OF_VOLUMES.contains(kind)
                     && kind != Kind.WISH_OUTSIDE
                     && !OF_MIXED_WORLDS.contains(kind)
+                    && !OF_TIERS.contains(kind)
                     && swarm.chance(ALLOWED_PER_MILLE)) {
                 allowed.add(kind);
             }

@@ -36,12 +36,12 @@ record ServerInputs(
     /** Servers get this much at first, and never less: what they hold would not fit. */
     private static final int LEAST_MEBIBYTES = 256;
 
-    /** Worlds of lower seeds switch nothing on. So each kept seed stays the world that it was. */
-    private static final long FIRST_SEED_WITH_SWITCHES = 7_400_000;
-
-    /** Directives that change how servers fail. One world in so many switches each on. */
-    private static final Map<String, Integer> SWITCHES =
-            Map.of("cluster-replica-no-failover", 13, "cluster-require-full-coverage", 7);
+    /** Directives that change how servers fail. */
+    private static final Map<String, Trait> SWITCHES = Map.of(
+            "cluster-replica-no-failover",
+            Trait.REPLICA_NO_FAILOVER,
+            "cluster-require-full-coverage",
+            Trait.FULL_COVERAGE);
 
     static final ServerInputs FIRST =
             new ServerInputs(1, 1, Poison.NONE, LEAST_MEBIBYTES, false, List.of(), List.of(), Optional.empty());
@@ -56,9 +56,9 @@ record ServerInputs(
         VALUE
     }
 
-    static List<String> switchesOf(long seed) {
+    static List<String> switchesOf(Scenario scenario) {
         return SWITCHES.entrySet().stream()
-                .filter(every -> seed >= FIRST_SEED_WITH_SWITCHES && seed % every.getValue() == 0)
+                .filter(directive -> scenario.has(directive.getValue()))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

@@ -36,6 +36,7 @@ public final class Sometimes {
                     && !Scenarios.OF_BACKUPS.contains(kind)
                     && !Scenarios.OF_VOLUMES.contains(kind)
                     && !Scenarios.OF_MIXED_WORLDS.contains(kind)
+                    && !Scenarios.OF_TIERS.contains(kind)
                     && !OF_OWN_WORLDS.contains(kind)) {
                 required.add(struck(kind));
             }

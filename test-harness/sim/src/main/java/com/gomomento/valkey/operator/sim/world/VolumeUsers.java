@@ -15,9 +15,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Users who change {@code spec.storage}, and who give up volumes. They go on with the latter until all is as wished. */
 final class VolumeUsers {
+
+    private static final Pattern SKIP_COMMAND = Pattern.compile("kubectl annotate [^=]*/skip-volumes=([a-z0-9,-]+)");
 
     private final World world;
     private final PersistentVolumes volumes;
@@ -129,6 +133,19 @@ final class VolumeUsers {
         return world.api().list(Kind.POD).stream()
                 .noneMatch(
                         pod -> pod.pod().claim().equals(Optional.of(claim.key().name())));
+    }
+
+    /** Skips the volumes that the command in a status names, wherever they are. Returns false if that changes nothing. */
+    boolean followStatus() {
+        List<Stored> before = world.truth().clusters();
+        for (Stored cluster : before) {
+            Matcher command = SKIP_COMMAND.matcher(status(cluster));
+            if (command.find()) {
+                List<String> named = List.of(command.group(1).split(",", -1));
+                skip(cluster, claim -> named.contains(claim.key().name()));
+            }
+        }
+        return !before.equals(world.truth().clusters());
     }
 
     void skipVolumesOn(String machine) {

@@ -43,12 +43,6 @@ final class World {
     private static final long CALM_WRITES = 100;
     private static final int ZONES = 3;
 
-    /** The clusters of one world in so many have {@code onNodeLoss: WaitForKubernetes}. */
-    private static final int PATIENT_EVERY = 11;
-
-    /** The operators of lower seeds keep no notes on their clusters. So each kept seed stays the world that it was. */
-    private static final long FIRST_SEED_WITH_NOTES = 7_200_000;
-
     private final Scenario scenario;
     private final Program program;
     private final Timeline timeline = new Timeline();
@@ -88,10 +82,10 @@ final class World {
                 .filter(probe -> probe.kind() == Probe.Kind.SECOND_AT_WRITE)
                 .isPresent();
         api.resizing(scenario.memory().resizing());
-        if (scenario.seed() % PATIENT_EVERY == PATIENT_EVERY - 1) {
+        if (scenario.has(Trait.WAIT_FOR_KUBERNETES)) {
             api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
         }
-        if (scenario.seed() >= FIRST_SEED_WITH_NOTES) {
+        if (scenario.has(Trait.NOTES)) {
             api.installRestores();
         }
         if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
@@ -144,14 +138,8 @@ final class World {
         return operator;
     }
 
-    /**
-     * Operators look ten times a second while slots are not served. With backups or volumes that lasts long, and most of these steps find
-     * nothing new. So the operators of five such worlds in six slow down while they are idle, as on a busy Kubernetes node. The first 20 seeds keep their pace.
-     */
     private long lateMillis() {
-        return (backups.isPresent() || volumes.isPresent()) && scenario.seed() > 20 && scenario.seed() % 6 != 4
-                ? 1_000
-                : 0;
+        return (backups.isPresent() || volumes.isPresent()) && scenario.has(Trait.SLOW_WHEN_IDLE) ? 1_000 : 0;
     }
 
     Scenario scenario() {
@@ -264,7 +252,7 @@ final class World {
     ServerInputs firstInputs() {
         return ServerInputs.FIRST
                 .evicting(scenario.memory().evicts())
-                .switchingOn(ServerInputs.switchesOf(scenario.seed()))
+                .switchingOn(ServerInputs.switchesOf(scenario))
                 .withSidecars(sidecars, exporter);
     }
 

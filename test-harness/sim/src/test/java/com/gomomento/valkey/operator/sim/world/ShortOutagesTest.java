@@ -204,7 +204,7 @@ class ShortOutagesTest {
     @Test
     void theOperatorStartsTheElectionThatTheUserForbidsValkey() {
         seed = 7_400_003;
-        assertThat(ServerInputs.switchesOf(seed)).containsExactly("cluster-replica-no-failover");
+        assertThat(Trait.of(seed)).contains(Trait.REPLICA_NO_FAILOVER).doesNotContain(Trait.FULL_COVERAGE);
         run(3, Stage::die);
         assertThat(promotedAfter.orElseThrow()).isBetween(10_000L, 17_000L);
     }

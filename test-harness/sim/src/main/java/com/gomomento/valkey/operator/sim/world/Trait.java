@@ -1,0 +1,58 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Something that holds for a whole world, from its beginning to its end. */
+public enum Trait {
+    /** All clusters have {@code onNodeLoss: WaitForKubernetes}. */
+    WAIT_FOR_KUBERNETES,
+    /** Operators note where the data of a cluster comes from. */
+    NOTES,
+    /**
+     * With backups or volumes, operators slow down while they are idle, as on a busy Kubernetes node. They look ten times a second while
+     * slots are not served, and most of these steps find nothing new.
+     */
+    SLOW_WHEN_IDLE,
+    /** With volumes, operators try the image of their readers. */
+    TRIALS,
+    /** No trial can pull its image until the faults end. */
+    TRIALS_FAIL,
+    /** Servers have {@code cluster-replica-no-failover yes}. */
+    REPLICA_NO_FAILOVER,
+    /** Servers have {@code cluster-require-full-coverage yes}. */
+    FULL_COVERAGE,
+    /** With backups, users may ask for restores and listings at any time, and withdraw them. */
+    RESTORES,
+    /** A fault waits until the one before it is over. */
+    AT_MOST_TIER_1,
+    /** A third fault waits until the two before it are over. */
+    AT_MOST_TIER_2;
+
+    /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
+    static Set<Trait> of(long seed) {
+        Set<Trait> traits = EnumSet.of(RESTORES);
+        if (seed % 11 == 10) {
+            traits.add(WAIT_FOR_KUBERNETES);
+        }
+        if (seed > 20 && seed % 6 != 4) {
+            traits.add(SLOW_WHEN_IDLE);
+        }
+        if (seed >= 7_100_000 && seed % 4 >= 2) {
+            traits.add(TRIALS);
+            if (seed % 4 == 3) {
+                traits.add(TRIALS_FAIL);
+            }
+        }
+        if (seed >= 7_200_000) {
+            traits.add(NOTES);
+        }
+        if (seed >= 7_400_000 && seed % 13 == 0) {
+            traits.add(REPLICA_NO_FAILOVER);
+        }
+        if (seed >= 7_400_000 && seed % 7 == 0) {
+            traits.add(FULL_COVERAGE);
+        }
+        return traits;
+    }
+}

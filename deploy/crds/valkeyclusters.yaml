@@ -1183,7 +1183,8 @@ spec:
                       type: string
                       description: >-
                         With Fast, the operator finds a lost Kubernetes node or a primary that hangs within seconds. Clients that are cut
-                        off together with a primary lose what they write during the cut. With WaitForKubernetes, the other primaries
+                        off together with a primary for longer than silenceSeconds lose what they write during the cut, and such a freeze
+                        can cost any client a write. With WaitForKubernetes, the other primaries
                         notice it after cluster-node-timeout, or else Kubernetes does after about a minute. Default: "Fast".
                       enum: [Fast, WaitForKubernetes]
                       default: Fast
@@ -1191,8 +1192,9 @@ spec:
                       type: integer
                       format: int32
                       description: >-
-                        How long a Kubernetes node must be silent with Fast. If it is not set, it is 2 where the other primaries can elect
-                        a replica, and 4 elsewhere. From 2 to 30. Example: 10
+                        How long a Kubernetes node must be silent with Fast. If it is not set, it is 15 with spec.storage, and the operator
+                        then starts no election before Valkey's own. Without spec.storage, it is 2 where the other primaries can elect
+                        a replica, and 4 elsewhere. A crash or a deleted pod does not wait for it. From 2 to 30. Example: 10
                       minimum: 2
                       maximum: 30
                 mover:

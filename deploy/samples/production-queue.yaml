@@ -149,6 +149,9 @@ spec:
         - {roleRef: workers-clock}    # It allows TIME, without which Celery's worker fails.
   storage:
     size: 4Gi                 # Allow three times the data of a server.
+  failover:
+    onNodeLoss: Fast
+    silenceSeconds: 15        # A shorter network partition or freeze loses no job. A dead Kubernetes node pauses the queue a little longer.
   backup:
     store:
       s3:

@@ -139,6 +139,9 @@ spec:
         - {roleRef: cluster-client}   # Clients need it to find the pod that has a key.
   storage:
     size: 4Gi                 # Allow three times the data of a server.
+  failover:
+    onNodeLoss: Fast
+    silenceSeconds: 15        # Valkey's own election comes first, after about 7 s. With 2, a short freeze would lose writes.
   backup:
     store:
       s3:

@@ -21,6 +21,7 @@ class GuideTest {
                         "/acl/0/passwordSecretRefs/0/name",
                         "/tls/secretRef",
                         "/storage/size",
+                        "/failover/silenceSeconds",
                         "/backup/store/s3/credentialsSecretRef/name",
                         "/backup/schedule",
                         "/backup/retention/maxAge"))

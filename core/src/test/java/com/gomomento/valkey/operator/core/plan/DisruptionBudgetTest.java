@@ -145,6 +145,35 @@ class DisruptionBudgetTest {
         assertThat(actions(scene.plan(), KubernetesAction.CreateMember.class)).hasSize(1);
     }
 
+    /**
+     * Kubernetes evicts a pod that is not Ready as long as enough others are. With a lower number, a drain could take the replica first,
+     * and then the primary whose sidecar has crashed.
+     */
+    @Test
+    void aServerWhoseSidecarHasCrashedIsTheOneThatMayGo() {
+        Scene scene = Scene.active(3, 1);
+        SceneNode primary = scene.node(0, 0);
+        primary.ready = false;
+        primary.exit = Optional.of(new PodView.Exit(PodView.Exit.RESTARTING, Optional.empty(), "proxy"));
+        scene.budget = OptionalInt.of(0);
+
+        assertThat(minAvailable(scene)).isEqualTo(5);
+    }
+
+    /** The budget protects that server, too, and no successor can copy it. */
+    @Test
+    void aDrainThatWaitsForAHungServerIsReported() {
+        Scene scene = Scene.active(1, 0);
+        SceneNode hung = scene.node(0, 0).frozen();
+        hung.ready = false;
+        cordon(hung, scene);
+        scene.planAndRemember();
+        scene.now = scene.now.plusSeconds(60);
+
+        assertThat(scene.plan().status().condition("DrainBlocked").orElseThrow().message())
+                .startsWith("pod " + hung.name + " can't move off Kubernetes node drained");
+    }
+
     private static void cordon(SceneNode node, Scene scene) {
         node.machine = "drained";
         scene.machines.put(node.machine, new Machine(Map.of(), List.of(Machine.Taint.CORDON)));

@@ -4,7 +4,10 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.scene.Scene;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,18 @@ class FailedCreationTest {
         assertThat(again.status().state()).isEqualTo(ClusterState.CREATING);
         assertThat(actions(again, KubernetesAction.CreateMember.class)).hasSize(3);
         assertThat(actions(again, KubernetesAction.DeletePod.class)).hasSize(3);
+    }
+
+    /** Kubernetes calls such a pod Running while a container of a service mesh runs in it, and the budget then blocks the drain. */
+    @Test
+    void anEndedPodIsNotKeptOnADrainedKubernetesNode() {
+        Scene scene = endedAtTheStart("Error", 1, FATAL_LOG);
+        scene.node(0, 0).machine = "drained";
+        scene.machines.put("drained", new Machine(Map.of(), List.of(Machine.Taint.CORDON)));
+
+        assertThat(actions(scene.plan(), KubernetesAction.DeletePod.class))
+                .extracting(KubernetesAction.DeletePod::name)
+                .containsExactly(scene.node(0, 0).name);
     }
 
     /** The shutdown of a Kubernetes node ends all its servers at once, and each in good order. */

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.Machine;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -143,8 +144,12 @@ class PlannerTest {
                         + " serves, but can't become Ready again because another of its containers"
                         + " has exited (OOMKilled: container log-agent); delete the pod to have it replaced,"
                         + " but only while another pod has a copy of its data");
-        assertThat(only(plan, KubernetesAction.ApplyDisruptionBudget.class).minAvailable())
-                .isEqualTo(4);
+
+        // The budget lets no other pod go meanwhile, so the operator has to move it.
+        scene.node(2, 1).machine = "drained";
+        scene.machines.put("drained", new Machine(Map.of(), List.of(Machine.Taint.CORDON)));
+        assertThat(only(scene.plan(), KubernetesAction.CreateMember.class).replaces())
+                .contains(scene.node(2, 1).name);
     }
 
     /** Found on a real cluster: the state was Active, with READY 3/6 beside it. */

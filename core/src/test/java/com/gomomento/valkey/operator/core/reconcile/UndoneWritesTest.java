@@ -120,6 +120,13 @@ class UndoneWritesTest extends StepFixture {
         assertThat(done).hasSize(sent);
     }
 
+    /** During an upgrade, the earlier operator puts its own eviction policy back, and the view has no number for such a budget. */
+    @Test
+    void aBudgetThatAnEarlierReleaseKeepsRewritingWaits() {
+        steps(loop(only(new ApplyDisruptionBudget(5))), 30, NOW);
+        assertThat(done).hasSize(3);
+    }
+
     @Test
     void theBudgetIsOpenedSlowlyAndClosedAtOnce() {
         minAvailable = OptionalInt.of(5);

@@ -27,8 +27,11 @@ public final class OwnedObjects {
     private static final String CLIENT_PORT_NAME = "client";
     private static final String BUS_PORT_NAME = "bus";
 
-    /** Pods that aren't Ready may always be evicted, because they serve nobody. */
-    private static final String EVICTION_POLICY = "AlwaysAllow";
+    /**
+     * A pod is not Ready while its sidecar crashes, but its server still has data. With this policy, the budget protects that pod, too.
+     * Kubernetes asks no budget about a pod that is Pending, has ended or is being deleted.
+     */
+    private static final String EVICTION_POLICY = "IfHealthyBudget";
 
     private OwnedObjects() {}
 

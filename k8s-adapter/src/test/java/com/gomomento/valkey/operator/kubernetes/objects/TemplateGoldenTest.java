@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,17 @@ class TemplateGoldenTest {
 
         assertThat(MirrorEntries.service(service).upToDate()).isTrue();
         assertThat(MirrorEntries.budget(budget).minAvailable()).hasValue(5);
+    }
+
+    /** It lets a drain evict every pod that is not Ready, so the operator must write it anew. */
+    @Test
+    void theBudgetOfAnEarlierReleaseIsOutOfDate() {
+        Map<String, Object> budget = new HashMap<>(OwnedObjects.disruptionBudget(Fixtures.declaration(), 5));
+        Map<Object, Object> spec = new HashMap<>((Map<?, ?>) budget.getOrDefault("spec", Map.of()));
+        spec.put("unhealthyPodEvictionPolicy", "AlwaysAllow");
+        budget.put("spec", spec);
+
+        assertThat(MirrorEntries.budget(new KubeObject(budget)).minAvailable()).isEmpty();
     }
 
     private static void assertGolden(String file, Map<String, Object> object) throws IOException {

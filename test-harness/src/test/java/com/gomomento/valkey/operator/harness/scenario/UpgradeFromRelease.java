@@ -52,6 +52,10 @@ final class UpgradeFromRelease {
                     LIMIT,
                     "the spec to be stored",
                     () -> !backups.status(claims.cluster(), "specInForce").isEmpty());
+            Patience.until(
+                    LIMIT,
+                    "the budget to protect pods that are not Ready",
+                    () -> evictionPolicy(claims).equals("IfHealthyBudget"));
             scenario.check(claims.cluster()).calmWithin(LIMIT, Duration.ofSeconds(3));
             new ApplicationData(claims.cluster()).assertAll();
         }
@@ -68,6 +72,22 @@ final class UpgradeFromRelease {
             new ApplicationData(claims.cluster()).assertAll();
             assertThat(claims.condition("DataLost")).isEmpty();
         }
+    }
+
+    private static String evictionPolicy(Claims claims) {
+        return claims.scenario()
+                .bench()
+                .client()
+                .policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace(claims.cluster().namespace())
+                .withLabel("app.kubernetes.io/instance", claims.cluster().name())
+                .list()
+                .getItems()
+                .getFirst()
+                .getSpec()
+                .getUnhealthyPodEvictionPolicy();
     }
 
     private static Claims create(

@@ -55,10 +55,11 @@ public final class BudgetRule implements Rule.Repair {
                         || shard.isBlocked(situation)
                         || ViewAgreement.inOrder(shard, situation)
                         || hasSpare(shard, situation));
-        // Counts the pods that Kubernetes can count as healthy. This includes pods that are about to be removed, but
-        // no pod that can't start or become Ready.
+        // Counts the pods that are about to be removed, too, but no pod that can't start. A pod that is not Ready
+        // counts. Kubernetes evicts it as long as minAvailable others are Ready, so it is the one that may go. If it
+        // were left out, a drain could first evict a Ready replica, and then the primary whose sidecar has crashed.
         int there = (int) situation.members().values().stream()
-                .filter(member -> !member.lost() && !member.neverReady() && !situation.blocked(member))
+                .filter(member -> !member.lost() && !situation.blocked(member))
                 .count();
         return spare ? Math.max(there, 1) - 1 : all;
     }

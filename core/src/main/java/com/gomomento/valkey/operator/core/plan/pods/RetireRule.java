@@ -71,7 +71,10 @@ public final class RetireRule implements Rule.Repair {
     private static void retireLost(Member member, Situation situation, Draft draft) {
         if (member.pod().isPresent()) {
             PodView pod = member.pod().get();
-            boolean useless = pod.finished() ? !BootstrapFailure.keep(situation, pod) : impostor(member, situation);
+            // Kubernetes calls an ended pod Running while an injected container runs in it, and may refuse to evict it.
+            boolean useless = pod.finished()
+                    ? situation.inputs().notice(member).isPresent() || !BootstrapFailure.keep(situation, pod)
+                    : impostor(member, situation);
             if (!pod.terminating() && useless) {
                 draft.act(new KubernetesAction.DeletePod(pod, 0));
             }

@@ -166,8 +166,8 @@ public final class Succession {
     }
 
     /**
-     * Returns what a member lacks to get the only copy of data that another one holds, as a clause. The PodDisruptionBudget
-     * protects only pods that are Ready, so a drain could evict the new pod with that data.
+     * Returns what a member lacks to get the only copy of data that another one holds, as a clause. A pod that has never been Ready
+     * may still be Pending, and Kubernetes evicts such a pod without asking the PodDisruptionBudget.
      */
     public static Optional<String> evictionObstacle(Member receiver, Member holder, Situation situation) {
         boolean onlyCopy = situation.spec().membersPerShard() == 1;

@@ -51,7 +51,8 @@ final class DrainConditions {
                 .filter(reason -> situation.isStuck()
                         || !Set.of(Reason.Kind.UNSERVED, Reason.Kind.SILENT).contains(reason.kind()))
                 .findFirst();
-        return trouble.flatMap(why -> situation.live().stream()
+        return trouble.flatMap(why -> situation.members().values().stream()
+                .filter(member -> member.live() || member.silent())
                 .filter(member -> situation.inputs().notice(member).isPresent())
                 .findFirst()
                 .map(member -> blocked(

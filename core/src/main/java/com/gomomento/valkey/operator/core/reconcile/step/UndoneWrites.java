@@ -49,7 +49,9 @@ public final class UndoneWrites {
     /** Returns what is the same when an action is repeated. Empty if it never waits, because data or a new pod may depend on it. */
     static Optional<Object> contentOf(Action action, KubernetesView view) {
         if (action instanceof KubernetesAction.ApplyDisruptionBudget(int minAvailable)) {
-            return minAvailable < view.minAvailable().orElse(0) ? Optional.of(action) : Optional.empty();
+            // The view has no number while an earlier release, which runs on during an upgrade, writes its own policy.
+            boolean closes = minAvailable >= view.minAvailable().orElse(Integer.MAX_VALUE);
+            return closes ? Optional.empty() : Optional.of(action);
         }
         if (action instanceof ValkeyAction.SetDirectives set) {
             return set.changes().containsKey("cluster-announce-hostname") ? Optional.of(action) : Optional.empty();

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.observe.Machine;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Surroundings;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.sim.Timeline;
@@ -114,20 +115,26 @@ final class Nodes {
             return;
         }
         for (Stored pod : machines.scheduler.podsOf(machine)) {
-            if (!pod.terminating() && (!isHealthy(pod) || hasSpare(pod.owner().orElse(""), api))) {
+            if (!pod.terminating() && mayEvict(pod, api)) {
                 api.delete(pod.key(), 30);
             }
         }
         timeline.after(EVICT_AGAIN_MILLIS, () -> evict(machine, machines, api, timeline));
     }
 
-    private static boolean hasSpare(String cluster, ApiServer api) {
+    /** The API server's rule for a budget with {@code unhealthyPodEvictionPolicy: IfHealthyBudget}. It protects only Running pods. */
+    private static boolean mayEvict(Stored pod, ApiServer api) {
+        if (pod.pod().state().phase() != PodView.Phase.RUNNING) {
+            return true;
+        }
+        String cluster = pod.owner().orElse("");
         long healthy = api.list(Kind.POD).stream()
-                .filter(pod -> pod.ownedBy(cluster) && isHealthy(pod))
+                .filter(other -> other.ownedBy(cluster) && isHealthy(other))
                 .count();
         return api.list(Kind.DISRUPTION_BUDGET).stream()
                 .filter(budget -> budget.ownedBy(cluster))
-                .allMatch(budget -> budget.content() instanceof Content.DisruptionBudget(int least) && healthy > least);
+                .allMatch(budget -> budget.content() instanceof Content.DisruptionBudget(int least)
+                        && (healthy > least || (!isHealthy(pod) && healthy == least && least > 0)));
     }
 
     private static boolean isHealthy(Stored pod) {

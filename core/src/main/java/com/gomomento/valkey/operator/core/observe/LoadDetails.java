@@ -1,6 +1,10 @@
 package com.gomomento.valkey.operator.core.observe;
 
+import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -8,7 +12,7 @@ import java.util.Optional;
 public final class LoadDetails {
 
     /** Nothing of this is known. */
-    public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false, 0);
+    public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Map.of());
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
@@ -16,13 +20,16 @@ public final class LoadDetails {
 
     private final boolean snapshotFailed;
     private final long pingOverdueSeconds;
+    private final Map<NodeId, Instant> unansweredPings;
 
     private LoadDetails(
             Optional<AppendOnlyFile> appendOnlyFile,
             Optional<LoadedModules> modules,
             boolean snapshotFailed,
-            long pingOverdueSeconds) {
+            long pingOverdueSeconds,
+            Map<NodeId, Instant> unansweredPings) {
         this.pingOverdueSeconds = pingOverdueSeconds;
+        this.unansweredPings = unansweredPings;
         this.appendOnlyFile = appendOnlyFile;
         this.modules = modules;
         this.snapshotFailed = snapshotFailed;
@@ -35,7 +42,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, unansweredPings);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -45,7 +52,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds);
+        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, unansweredPings);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -55,7 +62,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, unansweredPings);
     }
 
     /**
@@ -68,7 +75,17 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #pingOverdueSeconds}. */
     public LoadDetails withPingOverdueSeconds(long other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, unansweredPings);
+    }
+
+    /** Returns when it sent the first unanswered ping to each node that it suspects or holds failed, by its own clock. */
+    public Map<NodeId, Instant> unansweredPings() {
+        return unansweredPings;
+    }
+
+    /** Returns a copy with other {@link #unansweredPings}. */
+    public LoadDetails withUnansweredPings(Map<NodeId, Instant> other) {
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, Check.sortedCopy(other));
     }
 
     @Override
@@ -77,17 +94,19 @@ public final class LoadDetails {
                 && appendOnlyFile.equals(that.appendOnlyFile)
                 && modules.equals(that.modules)
                 && pingOverdueSeconds == that.pingOverdueSeconds
+                && unansweredPings.equals(that.unansweredPings)
                 && snapshotFailed == that.snapshotFailed;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds);
+        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
-                + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds + "]";
+                + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds + ", unansweredPings=" + unansweredPings
+                + "]";
     }
 }

@@ -174,7 +174,7 @@ public final class ReportReader {
                         : MigrationsReader.read(migrations),
                 info.memory(),
                 directives,
-                all.load(directives));
+                all.load(directives, table.unansweredPings()));
     }
 
     static Role role(InfoText info) throws MalformedReply {

@@ -9,9 +9,12 @@ import com.gomomento.valkey.operator.core.observe.Beliefs;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.MemberBelief.Health;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -19,6 +22,8 @@ import java.util.TreeMap;
 
 /** Generates random tables of a cluster's members from a seed, and prints them like a valkey-server. */
 final class TableGenerator {
+
+    private static final Instant PING_SENT = Instant.ofEpochMilli(1_796_069_733_965L);
 
     private final Random random;
 
@@ -37,7 +42,13 @@ final class TableGenerator {
         for (int i = 0; i < ids.size(); i++) {
             members.put(ids.get(i), member(ids, ids.get(i), i == 0, shares.get(i)));
         }
-        return new NodesTable(ids.getFirst(), new Beliefs(members));
+        Map<NodeId, Instant> unanswered = new TreeMap<>();
+        for (NodeId id : ids.subList(1, ids.size())) {
+            if (Objects.requireNonNull(members.get(id)).health() != MemberBelief.Health.OK) {
+                unanswered.put(id, PING_SENT);
+            }
+        }
+        return new NodesTable(ids.getFirst(), new Beliefs(members), unanswered);
     }
 
     private MemberBelief member(List<NodeId> all, NodeId id, boolean self, SlotSet slots) {
@@ -114,7 +125,7 @@ final class TableGenerator {
             text.append(member.id()).append(' ').append(address(member)).append(' ');
             text.append(flags(member, self)).append(' ');
             text.append(member.primary().map(NodeId::value).orElse("-"));
-            text.append(self ? " 0 0 " : " 1796069733965 " + random.nextLong(1L << 40) + " ");
+            text.append(self ? " 0 0 " : " " + PING_SENT.toEpochMilli() + " " + random.nextLong(1L << 40) + " ");
             text.append(member.epoch().value()).append(member.linkUp() ? " connected" : " disconnected");
             member.slots().ranges().forEach(range -> text.append(' ').append(range));
             member.openSlots().forEach(slot -> text.append(' ').append(slot));

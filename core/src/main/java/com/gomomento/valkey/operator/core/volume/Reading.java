@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param stamp differs after any change of the files, and after any start on them
  * @param version of the server that wrote the base of the append-only file; empty text if the base does not say
  * @param hasTransactions true if transactions or scripts have written to the file since its base
+ * @param baseWrittenAt when the last rewrite or full sync replaced the base; 1970 if that is not known
  */
 public record Reading(
         State state,
@@ -27,7 +28,22 @@ public record Reading(
         long freeBytes,
         String stamp,
         String version,
-        boolean hasTransactions) {
+        boolean hasTransactions,
+        Instant baseWrittenAt) {
+
+    /** Creates the reading of files whose base has no known time. */
+    public Reading(
+            State state,
+            String detail,
+            Optional<Nodes> nodes,
+            Instant writtenAt,
+            long tornBytes,
+            long freeBytes,
+            String stamp,
+            String version,
+            boolean hasTransactions) {
+        this(state, detail, nodes, writtenAt, tornBytes, freeBytes, stamp, version, hasTransactions, Instant.EPOCH);
+    }
 
     /** Creates the reading of files that name no version, and have no transactions. */
     public Reading(
@@ -83,6 +99,7 @@ public record Reading(
                 .put("stamp", stamp)
                 .put("version", version)
                 .put("transactions", hasTransactions)
+                .put("baseWrittenAt", baseWrittenAt.getEpochSecond())
                 .text();
     }
 
@@ -102,6 +119,7 @@ public record Reading(
                         words.number("freeBytes"),
                         words.text("stamp"),
                         words.has("version") ? words.text("version") : "",
-                        words.has("transactions") && words.text("transactions").equals("true")));
+                        words.has("transactions") && words.text("transactions").equals("true"),
+                        Instant.ofEpochSecond(words.has("baseWrittenAt") ? words.number("baseWrittenAt") : 0)));
     }
 }

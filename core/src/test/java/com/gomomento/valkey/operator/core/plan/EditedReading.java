@@ -13,6 +13,7 @@ final class EditedReading {
     String detail;
     Optional<Reading.Nodes> nodes;
     Instant writtenAt;
+    Instant baseWrittenAt;
     long freeBytes;
     String version;
     boolean transactions;
@@ -25,6 +26,7 @@ final class EditedReading {
         detail = old.detail();
         nodes = old.nodes();
         writtenAt = old.writtenAt();
+        baseWrittenAt = old.baseWrittenAt();
         freeBytes = old.freeBytes();
         version = old.version();
         transactions = old.hasTransactions();
@@ -38,6 +40,15 @@ final class EditedReading {
 
     Reading reading() {
         return new Reading(
-                state, detail, nodes, writtenAt, old.tornBytes(), freeBytes, old.stamp(), version, transactions);
+                state,
+                detail,
+                nodes,
+                writtenAt,
+                old.tornBytes(),
+                freeBytes,
+                old.stamp(),
+                version,
+                transactions,
+                baseWrittenAt);
     }
 }

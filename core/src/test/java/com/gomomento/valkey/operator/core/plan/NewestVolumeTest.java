@@ -248,8 +248,8 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, SKIPPED", "1, SUPERSEDED"})
-    void theVolumeOfASuccessorThatNobodySawIsKeptIfTheOldPrimaryWroteLater(long epoch, VolumeNotes.Standing standing) {
+    @CsvSource({"9, true", "1, false"})
+    void theVolumeOfASuccessorThatNobodySawStaysDoubtfulIfTheOldPrimaryWroteLater(long epoch, boolean reportedAtOnce) {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> {
             files.stoodAt(Role.PRIMARY, epoch, primary.slots);
@@ -260,8 +260,11 @@ class NewestVolumeTest {
         Plan plan = world.step();
 
         assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.standing(world.volume(replica))).isEqualTo(standing);
-        assertThat(plan.status().loss().isPresent()).isEqualTo(standing == VolumeNotes.Standing.SKIPPED);
+        assertThat(VolumeNotes.text(world.volume(replica), "valkey.gomomento.com/doubt"))
+                .isEqualTo("replica 0");
+        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
+                .isFalse();
+        assertThat(plan.status().loss().isPresent()).isEqualTo(reportedAtOnce);
     }
 
     @ParameterizedTest

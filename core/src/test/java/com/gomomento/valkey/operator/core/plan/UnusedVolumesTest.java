@@ -64,6 +64,7 @@ class UnusedVolumesTest {
 
     @Test
     void theNewestUnusedVolumeStaysUntilAReplicaHasTheDataOnItsDisk() {
+        world.endedInSight(replica);
         world.change(world.volume(replica), volume -> {
             volume.name = "a-older";
             volume.notes.put(
@@ -169,6 +170,7 @@ class UnusedVolumesTest {
     void theEpochOfAServerWithoutSlotsProtectsNoVolume() {
         dropReplicas();
         world.note(replica, Role.PRIMARY, 9, SlotSet.EMPTY);
+        world.endedInSight(replica);
 
         assertThat(deletedVolumes(world.step())).contains(volumeOf(replica));
     }
@@ -178,6 +180,7 @@ class UnusedVolumesTest {
         SceneNode taker = scene.node(1, 0);
         List<SceneNode> removed = List.of(scene.node(2, 0), scene.node(2, 1));
         scene.shards = 2;
+        removed.forEach(world::endedInSight);
         scene.nodes.removeAll(removed);
         taker.slots = SlotSet.ALL.minus(primary.slots);
         taker.joined = false;
@@ -199,6 +202,7 @@ class UnusedVolumesTest {
     @Test
     void theVolumesGoWhenStorageIsRemovedAndThePrimaryHasNone() {
         scene.nodes.forEach(node -> node.details = PodDetails.NONE);
+        scene.nodes.forEach(world::endedInSight);
         world.storage = Optional.empty();
 
         assertThat(deletedVolumes(world.step())).hasSize(6);
@@ -207,6 +211,7 @@ class UnusedVolumesTest {
     @Test
     void whileThePrimaryHasNoVolumeAnOldCopyStaysUntilAReplicaHasTheDataOnItsDisk() {
         primary.details = PodDetails.NONE;
+        world.endedInSight(primary);
         replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
         assertThat(deletedVolumes(world.step())).isEmpty();
 

@@ -126,6 +126,11 @@ final class VolumeScene {
         change(node, volume -> volume.notes.put(VolumeNotes.STANDING, standing.name()));
     }
 
+    /** An earlier step has seen the node's server end, so its volume needs no reading. */
+    void endedInSight(SceneNode node) {
+        change(node, volume -> volume.notes.put("valkey.gomomento.com/clean-end", "true"));
+    }
+
     /** The operator has last seen the node's server in this place. */
     void note(SceneNode node, Role role, long epoch, SlotSet slots) {
         String position = VolumeNotes.text(new Position(node.id, role, epoch, slots));

@@ -74,7 +74,8 @@ final class Contents {
                     free,
                     stamp(),
                     version.orElse(""),
-                    scan.hasTransactions());
+                    scan.hasTransactions(),
+                    manifest.base().isPresent() ? manifest.base().get().changedAt() : Instant.EPOCH);
         } catch (Damage damage) {
             String detail =
                     damage.clause().substring(0, Math.min(damage.clause().length(), LONGEST_DETAIL));

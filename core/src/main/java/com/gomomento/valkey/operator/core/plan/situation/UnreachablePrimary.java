@@ -69,7 +69,8 @@ public final class UnreachablePrimary {
                 && !silence.equals(Unreachable.OPERATOR_LATE);
     }
 
-    private static long missedSeconds(Reachable replica) {
+    /** Returns for how long a replica has surely heard nothing from its primary. */
+    public static long missedSeconds(Reachable replica) {
         long down =
                 replica.replication().map(link -> link.downSeconds().orElse(0)).orElse(0L);
         return Math.max(down, replica.load().details().pingOverdueSeconds());

@@ -64,6 +64,7 @@ public final class RecoveryRule implements Rule.Repair {
                                         !RoomForRecovery.mustDropReading(candidate, outage, promotions, situation)))
                         .filter(candidate -> !skipped.has(candidate.volume()))
                         .toList(),
+                outages.isEmpty() ? DoubtfulVolumes.read(skipped, situation, draft) : Set.of(),
                 situation,
                 draft);
         Rejoin.endSurplus(outages, situation, draft);
@@ -138,9 +139,7 @@ public final class RecoveryRule implements Rule.Repair {
                     draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
                             + ": what was written to the shard after " + start.writtenAt() + " is gone");
                 }
-                outage.own().stream()
-                        .filter(other -> UnseenPromotions.hasLostWrites(other, best))
-                        .forEach(other -> SkippedVolumes.note(other.volume(), draft));
+                DoubtfulVolumes.noteStart(best, outage, situation, draft);
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));
                 StrayVolumes.noteSlotsLeft(outage, start, draft);
                 LastPod.noteReader(best.volume(), situation, draft);

@@ -24,14 +24,15 @@ import java.util.TreeMap;
 /**
  * Gap: no member uses a volume any more.
  *
- * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again.
+ * <p>Action: delete it. The newest such volume of a shard stays until a replica has the shard's data on its disk again. If its server has
+ * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
  *
  * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
  * them all. A volume that the user has skipped is never deleted.
  *
  * <p>Guard: the volume has not changed, and these primaries still own slots.
  *
- * <p>Invariants: S30.
+ * <p>Invariants: S30, S36.
  */
 public final class RetireVolumesRule implements Rule.Repair {
 
@@ -98,12 +99,38 @@ public final class RetireVolumesRule implements Rule.Repair {
                         "the unused volume " + volume.name()
                                 + " has a higher epoch than its shard's primary, and may have other data; delete that PersistentVolumeClaim when you no longer need it");
             }
-            if (obstacle.isPresent() || spare.equals(Optional.of(volume))) {
+            if (Doubt.isOpen(volume, situation)) {
+                keep(volume, obstacle, situation, draft);
+            } else if (obstacle.isPresent() || spare.equals(Optional.of(volume))) {
                 draft.waitUntil(obstacle.orElse(
                         "a replica of shard " + shard.id().index() + " has written its append-only file"));
             } else {
                 draft.actIfAllowed(new VolumeAction.Delete(volume, names));
             }
+        }
+    }
+
+    /** A skipped volume never starts. So a volume with lost writes is skipped only once the shard has no more need of it. */
+    private static void keep(Volume volume, Optional<String> obstacle, Situation situation, Draft draft) {
+        if (obstacle.isPresent()) {
+            draft.waitUntil(obstacle.get());
+        } else if (!DoubtfulVolumes.hasLostWrites(volume, situation)) {
+            draft.waitUntil("volume " + volume.name() + " has been read");
+            DoubtfulVolumes.trouble(volume, situation)
+                    .ifPresent(why -> draft.advise("the unused volume " + volume.name()
+                            + " may have writes that the cluster lacks, and stays until it can be read (" + why
+                            + "); to give it up: kubectl delete pvc -n "
+                            + situation.metadata().key().namespace() + " " + volume.name()));
+        } else if (!situation.spec().paused()) {
+            // A paused cluster gets no note, so each plan would report the loss anew.
+            SkippedVolumes.note(volume, draft);
+            draft.lostWrites("shard " + volume.shard().index() + " may lack writes that pod "
+                    + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until "
+                    + CandidateVolume.of(volume, situation)
+                            .reading()
+                            .orElseThrow()
+                            .writtenAt()
+                    + ", so volume " + volume.name() + " is kept");
         }
     }
 

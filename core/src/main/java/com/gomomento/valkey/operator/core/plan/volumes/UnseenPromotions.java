@@ -81,16 +81,6 @@ final class UnseenPromotions {
                 : wasPromotedUnseen(other) && writtenAt(other).isAfter(writtenAt(best));
     }
 
-    /** True if {@code other} won an election against {@code best}, whose server came back from the cut and took later writes. Each lacks some. */
-    static boolean hasLostWrites(CandidateVolume other, CandidateVolume best) {
-        return other.isSuperseded()
-                && other.isComplete()
-                && other.led()
-                && best.isOfPrimary()
-                && other.slots().intersects(best.slots())
-                && other.epoch() > best.epoch();
-    }
-
     /** True if {@code other} is superseded, and was the primary of {@code best}. That replica was silent during the failover, and so got no note. */
     private static boolean hasLed(CandidateVolume other, CandidateVolume best) {
         return other.isSuperseded()

@@ -73,10 +73,12 @@ public final class VolumeNotesRule implements Rule.Repair {
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);
+            ServerEnds.noteLive(user.get(), notes, situation);
             return notes;
         }
         PrimaryEndpointSlice.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
+        ServerEnds.noteAbsent(volume, notes, situation);
         // Peers forget the dead server once its volume has started again.
         PartialFailover.remainder(volume, situation).ifPresent(position -> {
             notes.put(VolumeNotes.POSITION, VolumeNotes.text(position));

@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -65,17 +66,15 @@ final class VolumeReaders {
                 .isPresent();
     }
 
-    /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods. */
-    static void keepFor(List<CandidateVolume> candidates, Situation situation, Draft draft) {
+    /** Keeps a current pod for each of these volumes on which no server runs, and deletes all other pods but those of {@code doubtful}. */
+    static void keepFor(List<CandidateVolume> candidates, Set<String> doubtful, Situation situation, Draft draft) {
         SortedMap<String, VolumeReader> unneeded =
                 new TreeMap<>(situation.cluster().volumes().readers());
+        unneeded.keySet().removeAll(doubtful);
         for (CandidateVolume candidate : candidates) {
             Volume volume = candidate.volume();
             if (!unneeded.containsKey(volume.name()) && isFree(volume, situation)) {
-                draft.act(new VolumeAction.Read(
-                        volume,
-                        StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation),
-                        Optional.of(situation.spec().server().resources())));
+                draft.act(read(volume, situation));
             } else if (current(volume, situation)
                     .filter(reader -> !isToBeRepeated(reader, candidate, situation))
                     .isPresent()) {
@@ -85,6 +84,13 @@ final class VolumeReaders {
         unneeded.values().stream()
                 .filter(reader -> !reader.terminating())
                 .forEach(reader -> draft.act(new VolumeAction.DeleteReader(reader)));
+    }
+
+    static VolumeAction.Read read(Volume volume, Situation situation) {
+        return new VolumeAction.Read(
+                volume,
+                StartPlacement.despiteDrain(StartPlacement.of(volume, situation), volume, situation),
+                Optional.of(situation.spec().server().resources()));
     }
 
     private static boolean isToBeRepeated(VolumeReader reader, CandidateVolume candidate, Situation situation) {
@@ -122,7 +128,8 @@ final class VolumeReaders {
                         .map(words -> "pod " + VolumeReader.nameOf(volume.name()) + " " + words));
     }
 
-    private static Optional<String> trouble(VolumeReader reader, Situation situation) {
+    /** Returns what is wrong with a pod that has no reading, as the rest of a sentence about it. */
+    static Optional<String> trouble(VolumeReader reader, Situation situation) {
         if (reader.result().isPresent()) {
             return Optional.of(
                     "failed: " + ServerExit.ofLog(reader.result().get()).words());

@@ -35,6 +35,7 @@ public final class Disk {
     private SortedMap<Long, Long> synced = new TreeMap<>();
     private long syncedAtMillis;
     private long incrementChangedAtMillis;
+    private long baseWrittenAtMillis;
     private boolean written;
     private boolean behind;
     private long tornBytes;
@@ -67,7 +68,8 @@ public final class Disk {
                 isFull() ? 0 : FREE_BYTES,
                 Long.toString(changes),
                 writer.map(ServerVersion::toString).orElse(""),
-                false);
+                false,
+                Timeline.BEGINNING.plusMillis(baseWrittenAtMillis));
     }
 
     /**
@@ -221,6 +223,7 @@ public final class Disk {
         unsynced.clear();
         synced = new TreeMap<>(keys);
         syncedAtMillis = incrementChangedAtMillis;
+        baseWrittenAtMillis = timeline.nowMillis();
         written = !keys.isEmpty();
         behind = false;
         termOfData = term;

@@ -88,12 +88,13 @@ final class Clients {
                 ipOfSlot.remove(slot);
                 return;
             }
+            long replaced = server.get().keys().getOrDefault((long) slot << 32 | key, 0L);
             Reply reply = asking
                     ? server.get().writeAsking(slot, key, versions)
                     : server.get().write(slot, key, versions);
             switch (reply.kind()) {
                 case OK -> {
-                    acknowledge(object, slot, key, server.get());
+                    acknowledge(object, slot, key, server.get(), replaced);
                     return;
                 }
                 case MOVED, ASK -> {
@@ -112,7 +113,7 @@ final class Clients {
         ipOfSlot.remove(slot);
     }
 
-    private void acknowledge(Stored object, int slot, int key, Server server) {
+    private void acknowledge(Stored object, int slot, int key, Server server, long replaced) {
         boolean own = world.roster()
                 .find(server.id())
                 .filter(process -> process.clusterUid().equals(object.uid()))
@@ -123,7 +124,11 @@ final class Clients {
             if (key == ImportSource.LASTING_KEY) {
                 lasting.add(object.uid() + " " + slot);
             }
-            world.invariants().served(world.roster().find(server.id()).orElseThrow(), slot);
+            Roster.Instance process = world.roster().find(server.id()).orElseThrow();
+            world.invariants().served(process, slot);
+            world.volumes()
+                    .ifPresent(volumes -> volumes.noSilentLoss()
+                            .acknowledged(cluster.name(), process, (long) slot << 32 | key, versions, replaced));
             world.invariants().lastCopy().acknowledged(object.uid(), slot, key, versions);
         } else {
             // Another cluster has this address now. A real client would notice, because its password would be refused.

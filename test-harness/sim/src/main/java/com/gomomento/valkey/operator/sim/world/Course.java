@@ -143,6 +143,7 @@ public final class Course {
         world.trace().tell("world", "all is as wished");
         stayQuiet();
         world.invariants().lastCopy().atTheEnd();
+        world.volumes().ifPresent(volumes -> volumes.noSilentLoss().atTheEnd());
         world.backups().ifPresent(Backups::atTheEnd);
         return converged - healed;
     }

@@ -57,18 +57,30 @@ final class VolumeUsers {
             skip(
                     cluster,
                     claim -> status.contains(claim.key().name())
+                            && !isOfferedForDeletion(claim, status)
                             && volumes.home(claim)
                                     .filter(world.machines()::isDead)
                                     .isPresent());
             deleteLockedPods(cluster, status);
         }
         for (Stored claim : world.api().list(Kind.CLAIM)) {
-            if (!claim.terminating() && (isToBeDeleted(claim) || isInTheWay(claim.claim()))) {
+            if (!claim.terminating() && (isToBeDeleted(claim) || isInTheWay(claim.claim()) || isUnreadable(claim))) {
                 world.trace().tell("user", "deletes " + claim.key());
                 world.api().delete(claim.key(), 0);
             }
         }
         begin();
+    }
+
+    /** True for a claim that the operator keeps until it has been read, if its disk never comes back. */
+    private boolean isUnreadable(Stored claim) {
+        return volumes.home(claim).filter(world.machines()::isDead).isPresent()
+                && world.truth().clusters().stream().anyMatch(cluster -> isOfferedForDeletion(claim, status(cluster)));
+    }
+
+    private static boolean isOfferedForDeletion(Stored claim, String status) {
+        return status.contains("kubectl delete pvc -n " + claim.key().namespace() + " "
+                + claim.key().name());
     }
 
     /** The status asks the user to choose between the claims of several deleted clusters. The cluster that ran last wins. */

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.NoOlderCopy;
+import com.gomomento.valkey.operator.sim.check.NoSilentLoss;
 import com.gomomento.valkey.operator.sim.check.RoomOnDisks;
 import com.gomomento.valkey.operator.sim.check.SyncedWrites;
 import com.gomomento.valkey.operator.sim.check.VolumeGoal;
@@ -31,6 +32,7 @@ final class Volumes {
     private final VolumeUsers users;
     private final PowerCuts cuts;
     private final FullDisks disks;
+    private final NoSilentLoss noSilentLoss;
 
     Volumes(World world, Dice dice) {
         this.world = world;
@@ -43,6 +45,8 @@ final class Volumes {
         world.invariants().add(new NoOlderCopy(world.truth(), synced));
         world.invariants().add(new VolumesKept(world.truth(), synced));
         world.invariants().add(new RoomOnDisks(world.truth()));
+        this.noSilentLoss = new NoSilentLoss(world.truth(), volumes);
+        world.invariants().add(noSilentLoss);
         world.api().listen(this::tell);
         users.begin();
         long seed = world.scenario().seed();
@@ -57,6 +61,10 @@ final class Volumes {
                         .anyMatch(plan -> plan.data().storage().isPresent())
                 || scenario.happenings().stream().map(Happening::kind).anyMatch(Scenarios.OF_VOLUMES::contains)
                 || scenario.has(Happening.Kind.FULL_DISK);
+    }
+
+    NoSilentLoss noSilentLoss() {
+        return noSilentLoss;
     }
 
     /** Returns the files that a pod mounts. */

@@ -1,0 +1,119 @@
+package com.gomomento.valkey.operator.core.plan.volumes;
+
+import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
+import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.situation.Shard;
+import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
+import com.gomomento.valkey.operator.core.volume.Position;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Notes on a volume whether its server has ended in sight, or since when it may have taken writes that no other server has. */
+final class ServerEnds {
+
+    private ServerEnds() {}
+
+    /** Takes back what was noted about an end, for a volume whose server is a live member. */
+    static void noteLive(Member member, SortedMap<String, String> notes, Situation situation) {
+        notes.put(Doubt.CLEAN, "");
+        notes.put(DoubtfulVolumes.FAILED_READING, "");
+        // An answer alone settles nothing. After a partition, a replaced primary answers before it hears of its
+        // successor.
+        List<Member> shard = situation.shardOf(member).standing();
+        boolean joined = shard.stream().anyMatch(other -> other.inSyncWith(member) || member.inSyncWith(other));
+        if (joined || (member.ownsSlots() && !member.outlivesPod() && shard.size() == 1)) {
+            notes.put(Doubt.ANNOTATION, "");
+        }
+    }
+
+    /** Adds the notes for a volume whose server does not answer, or is gone. */
+    static void noteAbsent(Volume volume, SortedMap<String, String> notes, Situation situation) {
+        Optional<Member> member = lastMember(volume, situation);
+        boolean lost = member.map(Member::lost).orElse(true);
+        boolean led = hasLed(volume, situation);
+        if (!Doubt.isOpen(volume, situation) || !(lost || (led && member.get().silent()))) {
+            return;
+        }
+        Optional<NodeId> id =
+                lastPosition(volume, situation).map(Position::id).or(() -> member.flatMap(Member::nodeId));
+        List<Member> witnesses = witnesses(volume, situation);
+        if (id.isPresent() && witnesses.stream().anyMatch(replica -> stillHears(replica, id.get()))) {
+            notes.put(Doubt.ANNOTATION, "");
+            return;
+        }
+        Optional<Instant> missed = witnesses.stream()
+                .flatMap(witness -> id.flatMap(server -> missesSince(witness, server, situation)).stream())
+                .max(Comparator.naturalOrder());
+        Optional<Doubt> noted = Doubt.noted(volume);
+        Instant since = noted.map(Doubt::since).or(() -> missed).orElse(situation.now());
+        if (member.filter(last -> hasEndedBy(since, last, situation)).isPresent()) {
+            notes.put(Doubt.CLEAN, "true");
+        } else if (noted.isEmpty() && (missed.isPresent() || lost || VolumeNotesRule.isOutranked(volume, situation))) {
+            // Without a witness, the present is the safe choice for a known primary: a death must not look like a loss.
+            // A replica's nodes.conf tells whether it was promoted, and then all its writes count.
+            boolean dated = missed.isPresent() || led || situation.spec().isStandalone();
+            notes.put(Doubt.ANNOTATION, new Doubt(dated ? since : Instant.EPOCH, led).text());
+        }
+    }
+
+    /** Returns the servers whose data the shard goes on with: its primary, or until it has one, all that may take over. */
+    private static List<Member> witnesses(Volume volume, Situation situation) {
+        Shard shard = situation.shards().getOrDefault(volume.shard(), Shard.empty(volume.shard()));
+        return shard.owner().map(List::of).orElseGet(shard::live);
+    }
+
+    private static boolean stillHears(Member replica, NodeId primary) {
+        return replica.follows().equals(Optional.of(primary))
+                && replica.inSync()
+                && UnreachablePrimary.missedSeconds(replica.answer().orElseThrow()) == 0;
+    }
+
+    /** A replica knows since when it has received nothing. After its promotion, only its unanswered ping is left. */
+    private static Optional<Instant> missesSince(Member witness, NodeId server, Situation situation) {
+        Reachable answer = witness.answer().orElseThrow();
+        if (witness.follows().equals(Optional.of(server)) && witness.wasInSync()) {
+            return Optional.of(situation.now().minusSeconds(UnreachablePrimary.missedSeconds(answer)));
+        }
+        return Optional.ofNullable(answer.load().details().unansweredPings().get(server));
+    }
+
+    /** True if a kubelet has seen the server end so soon after {@code time} that it can't have taken writes in between. */
+    private static boolean hasEndedBy(Instant time, Member member, Situation situation) {
+        return member.pod()
+                .filter(PodView::wasSeenToEnd)
+                .map(pod -> pod.exit().flatMap(PodView.Exit::at).orElse(situation.now()))
+                .filter(end -> end.getEpochSecond() <= time.plus(Doubt.ROUNDING).getEpochSecond())
+                .isPresent();
+    }
+
+    /** True if the operator last knew a volume's server as a primary. */
+    static boolean hasLed(Volume volume, Situation situation) {
+        return lastPosition(volume, situation)
+                .filter(position -> position.role() == Role.PRIMARY)
+                .isPresent();
+    }
+
+    static Optional<Position> lastPosition(Volume volume, Situation situation) {
+        return PrimaryEndpointSlice.correction(volume, situation).or(() -> VolumeNotes.position(volume));
+    }
+
+    /** Returns the member whose server has run on a volume last, while its ValkeyNode or its pod exists. */
+    static Optional<Member> lastMember(Volume volume, Situation situation) {
+        Volumes volumes = situation.cluster().volumes();
+        return volumes.user(volume)
+                .or(() -> situation.members().values().stream()
+                        .filter(member -> member.name().value().equals(VolumeNotes.text(volume, VolumeNotes.MEMBER))
+                                && volumes.of(member).equals(Optional.of(volume)))
+                        .findFirst());
+    }
+}

@@ -1,0 +1,198 @@
+package com.gomomento.valkey.operator.core.plan;
+
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.advice;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.deletedVolumes;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
+import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The volume of a server that has run out of sight is read before it is deleted (S36). */
+class DoubtfulVolumeTest {
+
+    private static final String DOUBT = "valkey.gomomento.com/doubt";
+
+    private final VolumeScene world = new VolumeScene(3, 1);
+    private final Scene scene = world.scene;
+    private final SceneNode primary = scene.node(0, 0);
+    private final SceneNode replica = scene.node(0, 1);
+
+    @Test
+    void theDoubtBeginsWhenTheReplicaLastHeardItsPrimary() {
+        loseContact();
+
+        assertThat(VolumeNotes.text(world.volume(primary), DOUBT)).isEqualTo("primary " + Scene.NOW.getEpochSecond());
+    }
+
+    @Test
+    void aPrimaryThatOnlyTheOperatorCannotReachIsNotInDoubt() {
+        primary.answers = false;
+
+        world.stepAfter(20);
+
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
+    }
+
+    @Test
+    void theDoubtEndsOnlyWhenTheReplicaIsInSyncAgain() {
+        loseContact();
+        primary.answers = true;
+        world.step();
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isTrue();
+
+        replica.linkUp = true;
+        world.step();
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
+    }
+
+    @Test
+    void theVolumeOfACrashedPrimaryIsDeletedUnread() {
+        primary.died("Error", 137, "");
+        replica.linkUp = false;
+        world.step();
+        replacePrimary();
+
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).contains(volumeOf(primary));
+        assertThat(only(VolumeAction.Read.class, plan)).isEmpty();
+    }
+
+    @Test
+    void aPrimaryThatEndsLongAfterItsReplicaHasLostItIsRead() {
+        loseContact();
+        primary.died("Completed", 0, "");
+        world.step();
+        replacePrimary();
+
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(primary));
+        assertThat(only(VolumeAction.Read.class, plan))
+                .extracting(read -> read.volume().name())
+                .containsExactly(volumeOf(primary));
+    }
+
+    /** The seconds count from the loss of contact. A replica's files are those of the old primary until a full sync has replaced the base. */
+    @ParameterizedTest
+    @CsvSource({
+        "PRIMARY, COMPLETE,  1, -60, false",
+        "PRIMARY, COMPLETE,  2, -60, true",
+        "PRIMARY, DAMAGED,   9, -60, true",
+        "REPLICA, COMPLETE,  9, -60, true",
+        "REPLICA, OUTDATED,  9,   5, true",
+        "REPLICA, COMPLETE,  9,   8, false"
+    })
+    void itsFilesDecide(Role role, Reading.State state, int written, int baseWritten, boolean kept) {
+        loseContact();
+        replacePrimary();
+        read(primary, files -> {
+            files.stoodAt(role, primary.epoch, primary.slots);
+            files.state = state;
+            files.writtenAt = Scene.NOW.plusSeconds(written);
+            files.baseWrittenAt = Scene.NOW.plusSeconds(baseWritten);
+        });
+
+        Plan judged = world.step();
+
+        assertThat(judged.status()
+                        .loss()
+                        .filter(loss -> loss.contains("volume " + volumeOf(primary) + " is kept"))
+                        .isPresent())
+                .isEqualTo(kept);
+        assertThat(VolumeNotes.standing(world.volume(primary)) == VolumeNotes.Standing.SKIPPED)
+                .isEqualTo(kept);
+        Plan next = world.step();
+        assertThat(deletedVolumes(next).contains(volumeOf(primary))).isEqualTo(!kept);
+        assertThat(only(VolumeAction.DeleteReader.class, next)).hasSize(1);
+    }
+
+    @Test
+    void aVolumeWithLostWritesIsNotSkippedWhileNoOtherHasTheData() {
+        loseContact();
+        replacePrimary();
+        replica.appendOnlyFile = Optional.of(VolumeScene.REWRITING);
+        read(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(9));
+
+        assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(primary));
+        assertThat(VolumeNotes.standing(world.volume(primary))).isNotEqualTo(VolumeNotes.Standing.SKIPPED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PRIMARY, true", "REPLICA, false"})
+    void aReplicaThatMayHaveBeenElectedIsKeptIfItWas(Role role, boolean kept) {
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.ordinal > 0);
+        primary.epoch = 13;
+        assertThat(deletedVolumes(world.step())).hasSize(2).doesNotContain(volumeOf(replica));
+        read(replica, files -> files.stoodAt(role, 7, primary.slots));
+
+        assertThat(world.step().status().loss().isPresent()).isEqualTo(kept);
+        assertThat(deletedVolumes(world.step()).contains(volumeOf(replica))).isEqualTo(!kept);
+    }
+
+    @Test
+    void aReaderThatCannotStartGoesAndTheStatusSaysHowToGiveTheVolumeUp() {
+        loseContact();
+        replacePrimary();
+        world.away(primary);
+
+        assertThat(only(VolumeAction.DeleteReader.class, world.stepAfter(21))).hasSize(1);
+        world.readers.clear();
+
+        Plan paused = world.step();
+        assertThat(only(VolumeAction.Read.class, paused)).isEmpty();
+        assertThat(deletedVolumes(paused)).doesNotContain(volumeOf(primary));
+        assertThat(advice(paused))
+                .contains("volume node affinity conflict", "to give it up: kubectl delete pvc -n ", volumeOf(primary));
+        assertThat(only(VolumeAction.Read.class, world.stepAfter(120))).hasSize(1);
+    }
+
+    @Test
+    void anOutageOfAnotherShardEndsTheReading() {
+        loseContact();
+        replacePrimary();
+        world.stillReading(primary);
+        assertThat(only(VolumeAction.DeleteReader.class, world.step())).isEmpty();
+
+        world.kill(List.of(scene.node(1, 0)));
+
+        assertThat(only(VolumeAction.DeleteReader.class, world.step()))
+                .extracting(delete -> delete.reader().volume())
+                .containsExactly(volumeOf(primary));
+    }
+
+    /** The replica has heard nothing since {@link Scene#NOW}, which is 10 s ago. */
+    private void loseContact() {
+        scene.now = scene.now.plusSeconds(10);
+        primary.answers = false;
+        replica.linkUp = false;
+        replica.downSeconds = 10;
+        world.step();
+    }
+
+    /** The replica has taken over, the old pod is gone, and the spec has no more replicas. */
+    private void replacePrimary() {
+        replica.follows = Optional.empty();
+        replica.slots = primary.slots;
+        replica.epoch = scene.nextEpoch();
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.equals(primary) || node.follows.isPresent());
+    }
+
+    private void read(SceneNode node, Consumer<EditedReading> files) {
+        world.read(node, Reading.State.COMPLETE);
+        world.reread(node, files);
+    }
+}

@@ -1,0 +1,220 @@
+package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import com.gomomento.valkey.operator.sim.valkey.Disk;
+import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * S36: each synced write is served, was lost in an ordinary crash, or is on a volume that the operator keeps while DataLost is set.
+ *
+ * <p>It needs no idea of which server should have been the primary. Each write replaces a version of its key, so the versions of a key
+ * form a tree. A write is served if it lies on the path to the version that the cluster has in the end. All other writes are lost.
+ */
+public final class NoSilentLoss extends Invariant {
+
+    /** The times of files and of unanswered pings can't tell writes this close to a loss of contact from those of a death. */
+    private static final long LAST_WRITES_MILLIS = 4_000;
+
+    private record Write(Roster.Instance server, long key, long version, long replaced, long atMillis) {}
+
+    /** What has become of a claim. */
+    private static final class Fate {
+        final String cluster;
+        final String claim;
+        boolean deletedByOperator;
+        boolean keptByOperator;
+        boolean skippedByUser;
+
+        Fate(Stored claim) {
+            this.cluster = claim.claim().cluster();
+            this.claim = claim.key().name();
+        }
+    }
+
+    private final PersistentVolumes volumes;
+    private final Map<Disk, Fate> fates = new LinkedHashMap<>();
+
+    /** By the name of the cluster, because volumes outlive it, and then by version. */
+    private final Map<String, Map<Long, Write>> writes = new TreeMap<>();
+
+    private final Map<String, Long> reportedAtMillis = new TreeMap<>();
+
+    /** When a primary last had a replica that received its writes. */
+    private final Map<Roster.Instance, Long> heardAtMillis = new HashMap<>();
+
+    /** Primaries that ended by themselves, before another server had taken their slots. */
+    private final Set<Roster.Instance> crashed = new HashSet<>();
+
+    /** Checks the world that {@code truth} and {@code volumes} show. */
+    public NoSilentLoss(Truth truth, PersistentVolumes volumes) {
+        super("S36 No silent loss", truth);
+        this.volumes = volumes;
+    }
+
+    /** A server has acknowledged a version of the key {@code slot << 32 | key}, which had the version {@code replaced} there. */
+    public void acknowledged(String cluster, Roster.Instance server, long key, long version, long replaced) {
+        writes.computeIfAbsent(cluster, _ -> new TreeMap<>())
+                .put(version, new Write(server, key, version, replaced, now()));
+    }
+
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (verb == WriteListener.Verb.DELETE && before.key().kind() == Kind.CLAIM) {
+            fate(before).ifPresent(fate -> fate.deletedByOperator |= !before.terminating());
+        } else if (after.key().kind() == Kind.CLAIM
+                && VolumeNotes.Standing.SKIPPED
+                        .name()
+                        .equals(after.claim().annotations().get(VolumeNotes.STANDING))) {
+            fate(after).ifPresent(fate -> fate.keptByOperator = true);
+        }
+    }
+
+    private Optional<Fate> fate(Stored claim) {
+        return volumes.disk(claim).map(disk -> fates.computeIfAbsent(disk, _ -> new Fate(claim)));
+    }
+
+    @Override
+    public void ending(Roster.Instance instance) {
+        boolean replaced = truth().roster().existing(instance.clusterUid()).stream()
+                .anyMatch(other -> !other.equals(instance)
+                        && other.server()
+                                .ownSlots()
+                                .intersects(instance.server().ownSlots()));
+        if (truth().podStays(instance) && !replaced) {
+            crashed.add(instance);
+        }
+    }
+
+    @Override
+    public void moment() {
+        Set<String> skipped = new HashSet<>();
+        for (Stored cluster : truth().clusters()) {
+            skipped.addAll(cluster.cluster().spec().data().skipped());
+            if (cluster.cluster().status().flatMap(ClusterStatus::loss).isPresent()) {
+                reportedAtMillis.put(cluster.key().name(), now());
+            }
+            if (RestoredOnce.isUnderWay(cluster)) {
+                writes.remove(cluster.key().name());
+            }
+            List<Roster.Instance> servers = truth().roster().existing(cluster.uid());
+            for (Roster.Instance primary : servers) {
+                if (servers.stream().anyMatch(other -> receives(other.server(), primary.server()))) {
+                    heardAtMillis.put(primary, now());
+                }
+            }
+        }
+        for (Stored claim : truth().api().list(Kind.CLAIM)) {
+            fate(claim).ifPresent(fate -> fate.skippedByUser |= skipped.contains(fate.claim));
+        }
+    }
+
+    private boolean receives(Server replica, Server primary) {
+        return replica.inSyncWith(primary)
+                && replica.answers()
+                && primary.answers()
+                && truth().network().reaches(primary, replica);
+    }
+
+    /** Judges all writes, once each slot has one owner for good. */
+    public void atTheEnd() {
+        moment();
+        for (Stored cluster : truth().clusters()) {
+            String name = cluster.key().name();
+            Map<Long, Write> lost = lost(cluster);
+            Map<Write, List<Fate>> holders = new LinkedHashMap<>();
+            fates.forEach((disk, fate) -> {
+                if (fate.cluster.equals(name)) {
+                    List<Write> onDisk = onDisk(disk, lost);
+                    onDisk.forEach(write -> holders.computeIfAbsent(write, _ -> new ArrayList<>())
+                            .add(fate));
+                    checkNoFalseAlarm(fate, disk, lost);
+                }
+            });
+            holders.forEach((write, its) -> checkKeptAndReported(name, write, its));
+        }
+    }
+
+    private Map<Long, Write> lost(Stored cluster) {
+        Map<Long, Write> lost = new TreeMap<>(writes.getOrDefault(cluster.key().name(), Map.of()));
+        for (Roster.Instance owner : truth().roster().existing(cluster.uid())) {
+            owner.server().keys().forEach((key, version) -> {
+                if (owner.server().ownSlots().contains((int) (key >>> 32))) {
+                    path(key, version, lost).forEach(write -> lost.remove(write.version()));
+                }
+            });
+        }
+        return lost;
+    }
+
+    private static List<Write> onDisk(Disk disk, Map<Long, Write> lost) {
+        return lost.values().stream()
+                .map(Write::key)
+                .distinct()
+                .flatMap(key -> path(key, disk.syncedVersion(key), lost).stream())
+                .toList();
+    }
+
+    /** Returns the write of a version and those before it, as far as {@code among} has them. */
+    private static List<Write> path(long key, long version, Map<Long, Write> among) {
+        List<Write> path = new ArrayList<>();
+        for (Write write = among.get(version);
+                write != null && write.key() == key;
+                write = among.get(write.replaced())) {
+            path.add(write);
+        }
+        return path;
+    }
+
+    private void checkKeptAndReported(String cluster, Write write, List<Fate> holders) {
+        if (isOfOrdinaryCrash(write)) {
+            return;
+        }
+        String words = "the cluster lacks the write that " + write.server() + " acknowledged at " + write.atMillis()
+                + " ms, and ";
+        check(
+                holders.stream().anyMatch(fate -> !fate.deletedByOperator),
+                () -> words + "an operator has deleted volume " + holders.getFirst().claim + ", which had it");
+        check(
+                holders.stream().noneMatch(fate -> fate.keptByOperator || fate.skippedByUser)
+                        || reportedAtMillis.getOrDefault(cluster, 0L) > write.atMillis(),
+                () -> words + "DataLost does not say so");
+    }
+
+    private boolean isOfOrdinaryCrash(Write write) {
+        Long heard = heardAtMillis.get(write.server());
+        return heard != null
+                && write.atMillis() >= heard - LAST_WRITES_MILLIS
+                && (write.atMillis() <= heard + LAST_WRITES_MILLIS || crashed.contains(write.server()));
+    }
+
+    /** One fault must not ask for a person unless it has cost a write. */
+    private void checkNoFalseAlarm(Fate fate, Disk disk, Map<Long, Write> lost) {
+        if (truth().tier() == Tier.ONE
+                && fate.keptByOperator
+                && !fate.skippedByUser
+                && writes.containsKey(fate.cluster)) {
+            check(
+                    lost.values().stream()
+                            .anyMatch(write -> write.server().disk().equals(Optional.of(disk))),
+                    "an operator keeps volume " + fate.claim + ", although the cluster has all its writes");
+        }
+    }
+
+    private long now() {
+        return truth().timeline().nowMillis();
+    }
+}

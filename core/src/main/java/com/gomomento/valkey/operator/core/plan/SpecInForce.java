@@ -86,7 +86,8 @@ public final class SpecInForce {
             Ledger ledger) {
         Optional<StoredSpec> stored = stored(published);
         Optional<ClusterSpec> earlier = earlier(written, stored, ledger);
-        Optional<String> fault = InputFaults.all(written, resolution, observation, proven(earlier, ledger));
+        Optional<String> fault = InputFaults.all(
+                written, resolution, observation, earlier, ledger.doubt().isPresent());
         if (resolution instanceof Resolution.Resolved(ClusterSpec spec)
                 && fault.isEmpty()
                 && !hasRefusedUsers(written, spec, earlier, observation)) {
@@ -133,7 +134,11 @@ public final class SpecInForce {
                 && !(resolution instanceof Resolution.Resolved(ClusterSpec spec)
                         && stored.get().withPrevious(Optional.empty()).equals(StoredSpec.of(written, spec)))
                 && InputFaults.ofSpec(
-                                written, resolution, observation, proven(earlier(written, stored, ledger), ledger))
+                                written,
+                                resolution,
+                                observation,
+                                earlier(written, stored, ledger),
+                                ledger.doubt().isPresent())
                         .isPresent();
     }
 
@@ -164,10 +169,6 @@ public final class SpecInForce {
                 && known.shards() == stored.shards()
                 && known.server().equals(stored.server())
                 && known.endpoint().equals(stored.endpoint());
-    }
-
-    private static Optional<ClusterSpec> proven(Optional<ClusterSpec> earlier, Ledger ledger) {
-        return earlier.filter(_ -> ledger.doubt().isEmpty());
     }
 
     /**

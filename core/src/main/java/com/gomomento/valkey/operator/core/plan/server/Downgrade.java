@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
@@ -12,8 +13,13 @@ import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
+import com.gomomento.valkey.operator.core.plan.note.ServerNote;
+import com.gomomento.valkey.operator.core.volume.Volume;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,37 +40,79 @@ public final class Downgrade {
 
     private Downgrade() {}
 
+    /** A server of the cluster, or the last one that has used a volume. */
+    private record Server(ShardId shard, ServerVersion runs, boolean hasData) {}
+
     /**
-     * Returns why no part of a spec is used, if all servers that answer are too new for it. While some are not, their shards may go back.
+     * Returns why no part of a spec is used, if all servers are too new for it. While some are not, their shards may go back.
      *
      * @param before the last usable spec
      */
-    static Optional<String> refusal(ClusterSpec spec, Observation observation, Optional<ClusterSpec> before) {
+    static Optional<String> refusal(
+            ClusterSpec spec, String clusterUid, Observation observation, Optional<ClusterSpec> before) {
         ServerVersion wanted = spec.server().version();
-        if (before.filter(old -> !Guards.canRead(wanted, old.server().version()))
-                .isEmpty()) {
+        if (before.isEmpty() || Guards.canRead(wanted, before.get().server().version())) {
             return Optional.empty();
         }
-        Optional<String> refusal = Optional.empty();
-        for (PodView pod : observation.kubernetes().pods().values().stream()
-                .sorted(Comparator.comparing(PodView::shard))
-                .toList()) {
+        List<Server> servers = new ArrayList<>(answering(observation));
+        if (servers.stream().noneMatch(Server::hasData)) {
+            // Without these, the spec would be valid during a power cut or a network partition. It would be stored, and
+            // its other values would reach the shards.
+            servers.addAll(silent(observation, before.get().server(), wanted));
+            servers.addAll(onVolumes(observation, clusterUid));
+        }
+        if (servers.stream().anyMatch(server -> Guards.canRead(wanted, server.runs()))) {
+            return Optional.empty();
+        }
+        return servers.stream()
+                .filter(Server::hasData)
+                .min(Comparator.comparing(Server::shard))
+                .map(server -> sentence(wanted, server.shard(), server.runs()));
+    }
+
+    private static List<Server> answering(Observation observation) {
+        List<Server> servers = new ArrayList<>();
+        for (PodView pod : observation.kubernetes().pods().values()) {
             if (observation.report(pod.name()) instanceof NodeReport.Reachable server) {
-                ServerVersion runs = ServerVersion.parse(server.version());
-                if (Guards.canRead(wanted, runs)) {
-                    return Optional.empty();
-                }
                 // A replica with a copy counts, or the spec would become valid for the moment of a failover.
                 boolean hasData = !server.self().slots().isEmpty()
                         || server.replication()
                                 .filter(NodeReport.ReplicaLink::copied)
                                 .isPresent();
-                if (refusal.isEmpty() && hasData) {
-                    refusal = Optional.of(sentence(wanted, pod.shard(), runs));
-                }
+                servers.add(new Server(pod.shard(), ServerVersion.parse(server.version()), hasData));
             }
         }
-        return refusal;
+        return servers;
+    }
+
+    /** Returns the servers that have answered before, and may still run. A pod with another image than the last spec's may be old enough. */
+    private static List<Server> silent(Observation observation, ServerSpec last, ServerVersion wanted) {
+        KubernetesView view = observation.kubernetes();
+        return view.pods().values().stream()
+                .filter(pod -> !pod.finished() && !(observation.report(pod.name()) instanceof NodeReport.Reachable))
+                .filter(pod -> Optional.ofNullable(view.records().get(pod.name()))
+                        .flatMap(record -> record.status().nodeId())
+                        .isPresent())
+                .map(pod -> new Server(pod.shard(), pod.image().equals(last.image()) ? last.version() : wanted, true))
+                .toList();
+    }
+
+    /** Returns the last servers of the volumes from which a shard may start. */
+    private static List<Server> onVolumes(Observation observation, String clusterUid) {
+        List<Server> servers = new ArrayList<>();
+        for (Volume volume : observation.kubernetes().volumes().volumes().values()) {
+            VolumeNotes.Standing standing = VolumeNotes.standing(volume);
+            if (VolumeNotes.text(volume, VolumeNotes.CLUSTER).equals(clusterUid)
+                    && !volume.terminating()
+                    && standing != VolumeNotes.Standing.SUPERSEDED
+                    && standing != VolumeNotes.Standing.SKIPPED) {
+                boolean hasData = VolumeNotes.has(volume, VolumeNotes.COMPLETE);
+                ServerNote.version(VolumeNotes.text(volume, ServerNote.ANNOTATION))
+                        .flatMap(Member::version)
+                        .ifPresent(runs -> servers.add(new Server(volume.shard(), runs, hasData)));
+            }
+        }
+        return servers;
     }
 
     /** Tells users that a shard can't go back. */

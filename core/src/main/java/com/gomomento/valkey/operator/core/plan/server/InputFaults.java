@@ -24,13 +24,15 @@ public final class InputFaults {
     /**
      * Returns all faults in one sentence, with those that servers have found in users and certificates.
      *
-     * @param before the last usable spec, unless pods have failed with it
+     * @param before the last usable spec
+     * @param beforeHasFailed true if pods have failed with that spec
      */
     public static Optional<String> all(
             ClusterDeclaration declaration,
             Resolution resolution,
             Observation observation,
-            Optional<ClusterSpec> before) {
+            Optional<ClusterSpec> before,
+            boolean beforeHasFailed) {
         Optional<String> ofTls = observation
                 .access()
                 .tls()
@@ -39,7 +41,8 @@ public final class InputFaults {
                         .tlsSecret()
                         .filter(_ -> !declaration.deleting())
                         .map(_ -> NO_TLS));
-        return joined(Stream.concat(ofSpec(declaration, resolution, observation, before).stream(), ofTls.stream()));
+        return joined(Stream.concat(
+                ofSpec(declaration, resolution, observation, before, beforeHasFailed).stream(), ofTls.stream()));
     }
 
     /** True if a server has refused a rule of the users. AccessRule reports that. */
@@ -52,14 +55,16 @@ public final class InputFaults {
             ClusterDeclaration declaration,
             Resolution resolution,
             Observation observation,
-            Optional<ClusterSpec> before) {
+            Optional<ClusterSpec> before,
+            boolean beforeHasFailed) {
+        Optional<ClusterSpec> proven = beforeHasFailed ? Optional.empty() : before;
         return switch (resolution) {
             case Resolution.Resolved(ClusterSpec spec) ->
                 joined(Stream.concat(
                         unusableUser(spec)
-                                .or(() -> Downgrade.refusal(spec, observation, before))
+                                .or(() -> Downgrade.refusal(spec, declaration.uid(), observation, before))
                                 .or(() -> MemoryRisk.refusal(spec, declaration, observation))
-                                .or(() -> ModuleDrops.refusal(spec, declaration, observation, before))
+                                .or(() -> ModuleDrops.refusal(spec, declaration, observation, proven))
                                 .stream(),
                         DirectiveFaults.of(spec, observation).refused().stream().limit(MOST_FAULTS)));
             case Resolution.Unusable(String sentence) -> Optional.of(sentence);

@@ -2,17 +2,14 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
-import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
-import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.note.Directives;
-import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.PlacementNote;
+import com.gomomento.valkey.operator.core.plan.note.ServerNote;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodOrigin;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -32,12 +29,9 @@ final class LastPod {
 
     private static final String PLACEMENT = Markers.PREFIX + "last-placement";
     private static final String MACHINE = Markers.PREFIX + "last-kubernetes-node";
-    private static final String SERVER = Markers.PREFIX + "last-server";
 
     /** The note of a pod without a placement. An empty note would read as a missing one. */
     private static final String ANYWHERE = "anywhere";
-
-    private static final int SERVER_FIELDS = 8;
 
     private LastPod() {}
 
@@ -53,7 +47,7 @@ final class LastPod {
                             member.pod().orElseThrow(),
                             member.version(),
                             situation.inputs().directives().written(member))
-                    .ifPresent(server -> notes.putAll(sealed(text(server), situation)));
+                    .ifPresent(server -> notes.putAll(sealed(ServerNote.text(server), situation)));
         }
         return notes;
     }
@@ -100,41 +94,19 @@ final class LastPod {
 
     /** Returns image, resources and directives of the last server that was a member; empty unless this cluster has noted them. */
     static Optional<ServerSpec> server(Volume volume, Situation situation) {
-        return unsealed(volume, situation)
-                .map(text -> text.split("\n", SERVER_FIELDS))
-                .map(fields -> new ServerSpec(
-                                fields[0],
-                                ServerVersion.parse(fields[1]),
-                                new Resources(
-                                        fields[2], fields[3], Long.parseLong(fields[4]), Integer.parseInt(fields[5])),
-                                Directives.parse(fields[7]).values())
-                        .withExporter(ExporterNote.parse(fields[6])));
-    }
-
-    private static String text(ServerSpec server) {
-        Resources resources = server.resources();
-        return String.join(
-                "\n",
-                server.image(),
-                server.version().toString(),
-                resources.cpu(),
-                resources.memory(),
-                Long.toString(resources.memoryBytes()),
-                Integer.toString(resources.dataPercent()),
-                server.exporter().map(ExporterNote::text).orElse(""),
-                Directives.of(server.directives()).text());
+        return unsealed(volume, situation).map(ServerNote::parse);
     }
 
     /** Returns the note of the last server; none while the operator's password is unknown. */
     private static Map<String, String> sealed(String text, Situation situation) {
         return passwords(situation)
                 .findFirst()
-                .map(password -> Map.of(SERVER, seal(text, password, situation) + "\n" + text))
+                .map(password -> Map.of(ServerNote.ANNOTATION, seal(text, password, situation) + "\n" + text))
                 .orElse(Map.of());
     }
 
     private static Optional<String> unsealed(Volume volume, Situation situation) {
-        return text(volume, SERVER)
+        return text(volume, ServerNote.ANNOTATION)
                 .map(text -> text.split("\n", 2))
                 .filter(parts -> parts.length == 2
                         && passwords(situation)

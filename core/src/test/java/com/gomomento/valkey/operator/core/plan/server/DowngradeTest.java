@@ -16,7 +16,7 @@ class DowngradeTest {
         scene.version = "8.1.1";
         scene.node(0, 0).died("OOMKilled", 137, "");
 
-        assertThat(Downgrade.refusal(scene.spec(), scene.observation(), before))
+        assertThat(Downgrade.refusal(scene.spec(), "uid", scene.observation(), before))
                 .get()
                 .asString()
                 .contains("allowed is 9.0.0 or newer");

@@ -5,14 +5,19 @@ import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
+import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Mirror;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +27,8 @@ import java.util.TreeSet;
 /**
  * S16: every pod is created from inputs that are valid now or were valid before. If an operator used an invalid spec,
  * its first new pod would show it, before anything that runs is touched.
+ *
+ * <p>A downgrade is invalid if all servers with a pod or a volume are too new for it. While some are not, the others keep their image.
  */
 public final class InvalidIsInert extends Invariant {
 
@@ -36,6 +43,12 @@ public final class InvalidIsInert extends Invariant {
      * counts, even if the spec is different now.
      */
     private final Map<String, Stored> lastUsable = new TreeMap<>();
+
+    /** The version of Valkey in that spec, by the cluster's UID. */
+    private final Map<String, ServerVersion> versions = new TreeMap<>();
+
+    /** The claim of each pod that has or had one, by the pod's UID. */
+    private final Map<String, ObjectKey> claims = new TreeMap<>();
 
     /** Checks the world that {@code truth} shows. */
     public InvalidIsInert(Truth truth) {
@@ -69,21 +82,59 @@ public final class InvalidIsInert extends Invariant {
         ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
         Resolution resolution = SpecResolver.resolve(
                 SimKubernetesPort.declaration(key, cluster), Mirror.catalog(truth().api()), ZoneSpread.BEST_EFFORT);
-        if (resolution instanceof Resolution.Resolved(var spec)) {
-            allow(key.name(), spec);
-            lastUsable.put(cluster.uid(), cluster);
-            images.computeIfAbsent(key.name(), _ -> new TreeSet<>())
-                    .add(spec.server().image());
-            if (truth().roster().existing(cluster.uid()).stream()
-                    .noneMatch(process -> process.server().answers()
-                            && !truth().machines().isHidden(process.podUid())
-                            && !process.server().report().self().slots().isEmpty())) {
-                allowEarlierImages(key.name(), spec);
-            }
+        if (!(resolution instanceof Resolution.Resolved(var spec))) {
+            return;
+        }
+        ServerVersion wanted = spec.server().version();
+        List<Roster.Instance> holders = holders(cluster);
+        List<Roster.Instance> tooNew = holders.stream()
+                .filter(holder -> holder.server().release().major() > wanted.major())
+                .toList();
+        boolean downgrade = versions.getOrDefault(cluster.uid(), wanted).major() > wanted.major()
+                && tooNew.size() == holders.size()
+                && tooNew.stream().anyMatch(this::hasData);
+        if (downgrade) {
+            return;
+        }
+        allow(key.name(), spec);
+        lastUsable.put(cluster.uid(), cluster);
+        versions.put(cluster.uid(), wanted);
+        images.computeIfAbsent(key.name(), _ -> new TreeSet<>())
+                .add(spec.server().image());
+        if (!tooNew.isEmpty()) {
+            allowEarlierImages(key.name(), spec);
         }
     }
 
-    /** Only a primary that answers shows that a spec is a downgrade. Without one the spec counts, and each shard keeps its image. */
+    /** Returns the servers of a cluster's name that have a pod or a volume, whether they run or not. */
+    private List<Roster.Instance> holders(Stored cluster) {
+        return truth().roster().all().stream()
+                .filter(process -> process.clusterUid().equals(cluster.uid()) && truth().podExists(process)
+                        || claim(process)
+                                .filter(claim -> claim.claim()
+                                        .cluster()
+                                        .equals(cluster.key().name()))
+                                .isPresent())
+                .toList();
+    }
+
+    private Optional<Stored> claim(Roster.Instance process) {
+        return Optional.ofNullable(claims.get(process.podUid())).flatMap(truth().api()::get);
+    }
+
+    private boolean hasData(Roster.Instance process) {
+        return (process.exists()
+                        && truth().podStays(process)
+                        && !Truth.ownSlots(process.server()).isEmpty())
+                || claim(process)
+                        .filter(claim -> !claim.terminating())
+                        .map(claim -> claim.claim().annotations())
+                        .filter(notes -> notes.containsKey(VolumeNotes.COMPLETE)
+                                && !Set.of("SKIPPED", "SUPERSEDED")
+                                        .contains(notes.getOrDefault(VolumeNotes.STANDING, "")))
+                        .isPresent();
+    }
+
     private void allowEarlierImages(String cluster, ClusterSpec spec) {
         ServerSpec server = spec.server();
         for (String image : images.getOrDefault(cluster, Set.of())) {
@@ -108,8 +159,11 @@ public final class InvalidIsInert extends Invariant {
         if (verb != WriteListener.Verb.CREATE || !(after.content() instanceof Content.Pod pod)) {
             return;
         }
+        pod.claim()
+                .ifPresent(name -> claims.put(
+                        after.uid(), new ObjectKey(Kind.CLAIM, after.key().namespace(), name)));
         String owner = after.owner().orElse("");
-        // The last server may have ended since the spec was changed.
+        // A downgrade becomes valid when the last server with data has ended without a volume.
         truth().cluster(owner).ifPresent(this::note);
         Set<String> known = Optional.ofNullable(lastUsable.get(owner))
                 .or(() -> truth().cluster(owner))

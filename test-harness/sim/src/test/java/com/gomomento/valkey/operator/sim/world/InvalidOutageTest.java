@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,44 @@ class InvalidOutageTest {
         assertThat(pods)
                 .hasSize(2 * plan.shards())
                 .allMatch(pod -> pod.pod().claim().isPresent());
+    }
+
+    /** No server answers when the downgrade arrives. Taken for valid, it would give the shards its other values, such as annotations. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theVolumesOrThePodsShowThatASpecIsADowngrade(boolean volumes) {
+        DataSpec data = volumes ? DataSpec.NONE.withStorage(Optional.of(Storage.of("1Gi"))) : DataSpec.NONE;
+        Scenario.ClusterPlan plan =
+                new Scenario.ClusterPlan(new ClusterKey("shop", "jobs"), "9.1.2", 2, 0, Reach.DEFAULT, data);
+        World world = new World(new Scenario(1, 1, 3, List.of(plan), List.of(), HEAL_MILLIS), false);
+        List<Content.Spec> valid = new ArrayList<>();
+        List<Stored> pods = new ArrayList<>();
+        world.timeline().after(EDIT_MILLIS, () -> {
+            world.invariants().faultAhead();
+            if (volumes) {
+                List.copyOf(world.machines().containers())
+                        .forEach(victim -> world.machines().killContainer(victim, "Error", 137));
+            } else {
+                world.machines()
+                        .containers()
+                        .forEach(server ->
+                                world.operators().getFirst().commandWeather().cutOff(server.ip()));
+            }
+            valid.add(cluster(world).cluster().spec());
+            edit(
+                    world,
+                    new Content.Spec(World.config("8.1.1"), 2, 1, new TreeMap<>(Map.of("team", "a")), false)
+                            .with(data));
+        });
+        world.timeline().after(HEAL_MILLIS - 1, () -> {
+            pods.addAll(world.api().list(Kind.POD));
+            edit(world, valid.getFirst());
+        });
+
+        assertThat(Course.run(world).violation()).isEmpty();
+        assertThat(pods.size())
+                .as("pods, without the replicas of the downgrade")
+                .isEqualTo(2);
     }
 
     private static Stored cluster(World world) {

@@ -39,8 +39,15 @@ public record AccessReport(
      *
      * @param file what new pods are to start with; empty if that is unknown
      * @param proven the members that have listed exactly these users
+     * @param leftClosed the members that a deleted cluster of this name had closed for a restore, an import or a refill
      */
-    public record Users(Optional<AclFile> file, List<NodeName> proven) {}
+    public record Users(Optional<AclFile> file, List<NodeName> proven, List<NodeName> leftClosed) {
+
+        /** Creates the state of a cluster that has taken over no closed server. */
+        public Users(Optional<AclFile> file, List<NodeName> proven) {
+            this(file, proven, List.of());
+        }
+    }
 
     /**
      * The state of the TLS certificates.

@@ -37,6 +37,16 @@ public final class FillRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        if (situation
+                .cluster()
+                .access()
+                .users()
+                .filter(users -> !users.leftClosed().isEmpty())
+                .isPresent()) {
+            draft.lost(
+                    "the earlier cluster was deleted during a restore or a refill, so its pods may have only a part of the keys"
+                            + "; kubectl valkey restore puts a backup in place of the data of all shards");
+        }
         if (draft.volumes().inherits()) {
             return;
         }

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
+import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
@@ -19,6 +20,7 @@ import com.gomomento.valkey.operator.core.plan.SpecInForce;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.reconcile.step.Observations;
 import com.gomomento.valkey.operator.core.volume.Start;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +33,7 @@ import java.util.TreeSet;
  *
  * @param servers the reports of the servers that have answered
  * @param fill the restore or import that the status tells of, unless it is finished
+ * @param published the cluster's status
  * @param stored the declaration that the status stores as the last valid one
  */
 record AccessFacts(
@@ -39,6 +42,7 @@ record AccessFacts(
         KubernetesView view,
         SortedMap<NodeName, Reachable> servers,
         Optional<Fill> fill,
+        Optional<ClusterStatus> published,
         Optional<ClusterDeclaration> stored) {
 
     static AccessFacts of(KubernetesPort.Present cluster, SortedMap<NodeName, NodeReport> reports) {
@@ -48,6 +52,7 @@ record AccessFacts(
                 cluster.view(),
                 Observations.answering(reports),
                 cluster.published().flatMap(ClusterStatus::unfinishedFill),
+                cluster.published(),
                 SpecInForce.stored(cluster.published()).map(StoredSpec::declaration));
     }
 
@@ -85,6 +90,21 @@ record AccessFacts(
                 .map(PodView::shard)
                 .or(() -> Optional.ofNullable(view.records().get(member)).map(NodeRecord::shard));
         return fill.filter(work -> shard.map(work::closes).orElse(true)).isPresent();
+    }
+
+    /** True if only a deleted cluster can have closed a member: its pod is older than this cluster, which has never begun a fill. */
+    boolean isInherited(NodeName member) {
+        Optional<Instant> created = view.details().objects().map(ObjectView::createdAt);
+        return published.flatMap(status -> status.details().fill()).isEmpty()
+                && created.isPresent()
+                && pod(member)
+                        .filter(pod -> pod.createdAt().isBefore(created.get()))
+                        .isPresent();
+    }
+
+    /** True if the status has the condition DataLost. */
+    boolean tellsOfLoss() {
+        return published.flatMap(ClusterStatus::loss).isPresent();
     }
 
     /** True if v0.6 made a member's pod. It has mounted other files than the pods of this operator. */

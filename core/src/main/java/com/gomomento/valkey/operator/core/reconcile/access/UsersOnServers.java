@@ -51,6 +51,7 @@ final class UsersOnServers {
     private final AccessFindings findings;
     private final AclRuleCheck rulings;
     private final SortedMap<NodeName, AccessLedger.UsersCheck> checks;
+    private final List<NodeName> leftClosed = new ArrayList<>();
     private boolean asked;
 
     UsersOnServers(
@@ -75,6 +76,11 @@ final class UsersOnServers {
 
     SortedMap<NodeName, AccessLedger.UsersCheck> checks() {
         return checks;
+    }
+
+    /** Returns the servers that a deleted cluster has left closed to clients. */
+    List<NodeName> leftClosed() {
+        return List.copyOf(leftClosed);
     }
 
     /**
@@ -114,6 +120,7 @@ final class UsersOnServers {
             SortedMap<NodeName, ServerUsers> listed =
                     new TreeMap<>(port.list(context.targets(due.subList(from, Math.min(due.size(), from + AT_ONCE)))));
             listed.forEach((name, users) -> users.excess().ifPresent(why -> tellExcess(name, why, fingerprint)));
+            holdBackLeftClosed(listed);
             if (facts.view().aclFile().equals(Optional.of(file))) {
                 // The file opens a server to clients, and a mover would overwrite what they write. So it is closed
                 // again at once.
@@ -135,6 +142,21 @@ final class UsersOnServers {
                             .ifPresentOrElse(failure -> tellFailure(name, failure), () -> proven.add(name)));
         }
         return proven;
+    }
+
+    /**
+     * The status of a restore or a refill goes with a deleted cluster. The mover's user on a server is then the only sign that the server
+     * has just a part of its keys. Opening the server removes that user, so the server stays as it is until the status has DataLost.
+     */
+    private void holdBackLeftClosed(SortedMap<NodeName, ServerUsers> listed) {
+        listed.forEach((name, users) -> {
+            if (MoverAccess.isClosed(users) && facts.isInherited(name)) {
+                leftClosed.add(name);
+            }
+        });
+        if (!facts.tellsOfLoss()) {
+            listed.keySet().removeIf(leftClosed::contains);
+        }
     }
 
     /** Reports users that are too large to read. The server is not asked again soon unless it loads its file, because each reply is costly. */

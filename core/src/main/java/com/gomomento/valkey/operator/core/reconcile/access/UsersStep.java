@@ -85,7 +85,8 @@ final class UsersStep {
         if (!lagging.isEmpty()) {
             findings.because(AccessMessages.usersUnderWay(members.size(), lagging));
         }
-        return new AccessReport.Users(held ? view.aclFile() : Optional.of(file), stored ? proven : List.of());
+        return new AccessReport.Users(
+                held ? view.aclFile() : Optional.of(file), stored ? proven : List.of(), servers.leftClosed());
     }
 
     private void rotate(

@@ -8,7 +8,9 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.VolumeClaim;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.store.ImportSource;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -16,12 +18,17 @@ import java.util.TreeSet;
  *
  * <p>A new cluster counts as unfinished from its creation, whatever its status says, unless it takes over the volumes of a deleted one.
  *
- * <p>Exception: somebody has taken the operator's rights on a server. Only {@code ACL LOAD} brings them back, and that opens the server
- * until the next step.
+ * <p>A cluster that takes over the pods of a deleted one does not continue its restore or refill. It opens them only after it has set DataLost.
+ *
+ * <p>Closed shards are promised up to tier 2. If somebody takes the operator's rights on a server, only {@code ACL LOAD} brings them back, and
+ * that opens the server until the next step.
  */
 public final class ClosedWhileFilled extends Invariant {
 
     private final Set<String> filled = new TreeSet<>();
+
+    /** The UID of the cluster whose mover has begun to fill a pod, until that fill is Completed. The key is the pod's UID. */
+    private final Map<String, String> halfFilled = new TreeMap<>();
 
     /** Checks the world that {@code truth} shows. */
     public ClosedWhileFilled(Truth truth) {
@@ -40,12 +47,21 @@ public final class ClosedWhileFilled extends Invariant {
                         .filter(fill -> !fill.isUnfinished())
                         .isPresent()) {
             filled.add(after.uid());
+            halfFilled.values().removeIf(after.uid()::equals);
         }
     }
 
     @Override
     public void served(Roster.Instance instance, int slot) {
-        if (instance.server().acl().isReloaded()) {
+        String filler = halfFilled.getOrDefault(instance.podUid(), instance.clusterUid());
+        check(
+                filler.equals(instance.clusterUid())
+                        || truth().cluster(instance.clusterUid())
+                                .flatMap(cluster -> cluster.cluster().status())
+                                .flatMap(ClusterStatus::loss)
+                                .isPresent(),
+                () -> instance + " was left half filled by a deleted cluster, and serves a client without a report");
+        if (truth().tier() == Tier.THREE) {
             return;
         }
         truth().cluster(instance.clusterUid()).map(Stored::cluster).ifPresent(cluster -> {
@@ -71,6 +87,7 @@ public final class ClosedWhileFilled extends Invariant {
 
     @Override
     public void filling(Roster.Instance instance, boolean flush) {
+        halfFilled.putIfAbsent(instance.podUid(), instance.clusterUid());
         check(
                 !instance.server().acl().servesClients(),
                 () -> "a mover writes to " + instance + ", which clients can use");

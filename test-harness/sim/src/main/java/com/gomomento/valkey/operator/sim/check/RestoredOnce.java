@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * S34: a request closes its cluster at most once, and only after a mover has checked its backup and the store has a backup of the present data.
- * A server that the restore has emptied serves no client until the restore is Completed.
+ * Up to tier 2, a server that the restore has emptied serves no client until the restore is Completed.
  */
 public final class RestoredOnce extends Invariant {
     private final Bucket bucket;
@@ -94,7 +94,7 @@ public final class RestoredOnce extends Invariant {
     @Override
     public void served(Roster.Instance instance, int slot) {
         check(
-                instance.server().acl().isReloaded()
+                truth().tier() == Tier.THREE
                         || !emptied.getOrDefault(instance.clusterUid(), Set.of())
                                 .contains(instance.server().id()),
                 () -> instance + " serves a client in the middle of a restore");

@@ -31,6 +31,7 @@ final class SimObjectPort implements ObjectPort {
     private static final Map<Kind, ObjectRef.Kind> KINDS = new EnumMap<>(Map.of(
             Kind.NODE, ObjectRef.Kind.NODE,
             Kind.POD, ObjectRef.Kind.POD,
+            Kind.MOVER, ObjectRef.Kind.MOVER,
             Kind.SERVICE, ObjectRef.Kind.SERVICE,
             Kind.CONFIG_MAP, ObjectRef.Kind.CONFIG_MAP,
             Kind.SECRET, ObjectRef.Kind.SECRET,
@@ -58,11 +59,11 @@ final class SimObjectPort implements ObjectPort {
         Optional<ClusterNote> note = note(cluster);
         boolean blank = config(key, cluster).isEmpty()
                 && note.filter(its -> its.uid().equals(cluster.uid())).isEmpty();
-        List<Leftover> leftovers =
-                leftovers(key, KINDS.keySet().stream().flatMap(kind -> mirror.of(kind).all().stream()));
+        List<Kind> kinds = KINDS.keySet().stream().filter(mirror::watches).toList();
+        List<Leftover> leftovers = leftovers(key, kinds.stream().flatMap(kind -> mirror.of(kind).all().stream()));
         if (blank && (note.isPresent() || !leftovers.isEmpty())) {
             List<Stored> listed = new ArrayList<>();
-            for (Kind kind : KINDS.keySet()) {
+            for (Kind kind : kinds) {
                 Optional<List<Stored>> objects = client.list(kind);
                 if (objects.isEmpty()) {
                     return new KubernetesPort.Undecodable("the objects of the kind " + kind + " can't be listed");

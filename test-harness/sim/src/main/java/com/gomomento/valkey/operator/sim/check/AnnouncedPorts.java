@@ -14,38 +14,54 @@ import java.util.stream.Collectors;
 
 /**
  * S25: a server begins to announce an outside port only while all members send clients to names, because the port does not work with a
- * pod's address. A server that does not know the announcer sends no client to it, and no operator may have seen one that has just started on a volume. Only a single operator is checked: two may have different specs for a moment.
+ * pod's address. A server that does not know the announcer sends no client to it.
+ *
+ * <p>Exception: a second operator with another version of the spec may have told a server to send clients to addresses just after this one
+ * has looked.
  */
 final class AnnouncedPorts extends Invariant {
     private static final String PORT = "cluster-announce-client-port";
     private static final String TYPE = "cluster-preferred-endpoint-type";
 
-    private final boolean alone;
+    /** An operator may act on news this old. */
+    private static final long UNSEEN_MILLIS = 2_000;
 
-    AnnouncedPorts(Truth truth, boolean alone) {
-        super("S25 Announced ports", truth);
-        this.alone = alone;
+    private final OtherOperators others;
+
+    AnnouncedPorts(Truth truth) {
+        super("S25 Announced ports", truth, Tier.ONE);
+        this.others = new OtherOperators(truth, UNSEEN_MILLIS);
+    }
+
+    @Override
+    public void acting(String operator) {
+        others.acting(operator);
     }
 
     @Override
     public void afterCommand(ValkeyAction action, Server server) {
-        if (alone
-                && action instanceof ValkeyAction.SetDirectives set
-                && !set.changes().getOrDefault(PORT, "0").equals("0")) {
-            truth().roster()
-                    .find(server.id())
-                    .ifPresent(announcer -> truth().roster().existing(announcer.clusterUid()).stream()
-                            .filter(other -> other.server().awakeFor(2_000)
-                                    && !(other.server().startedWithin(2_000)
-                                            && other.server().persistence().isPresent())
-                                    && truth().podStays(other)
-                                    && other.server().view().knows(server.id())
-                                    && !truth().network().isCut()
-                                    && !other.server().ownSlots().isEmpty())
-                            .forEach(other -> check(
-                                    "hostname"
-                                            .equals(other.server().directives().get(TYPE)),
-                                    announcer + " announces a port while " + other + " sends clients to addresses")));
+        if (!(action instanceof ValkeyAction.SetDirectives set)) {
+            return;
+        }
+        if (set.changes().containsKey(TYPE)) {
+            others.note(server.id());
+        }
+        if (!set.changes().getOrDefault(PORT, "0").equals("0")) {
+            truth().roster().find(server.id()).ifPresent(this::checkNames);
+        }
+    }
+
+    private void checkNames(Roster.Instance announcer) {
+        for (Roster.Instance other : truth().roster().existing(announcer.clusterUid())) {
+            boolean counts = truth().podStays(other)
+                    && other.server().view().knows(announcer.server().id())
+                    && !other.server().ownSlots().isEmpty()
+                    && !others.haveJustTold(other.server().id());
+            if (counts) {
+                check(
+                        "hostname".equals(other.server().directives().get(TYPE)),
+                        announcer + " announces a port while " + other + " sends clients to addresses");
+            }
         }
     }
 

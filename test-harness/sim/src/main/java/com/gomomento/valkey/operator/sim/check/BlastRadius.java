@@ -77,7 +77,7 @@ public final class BlastRadius extends Invariant {
 
     /** Checks the world that {@code truth} shows. */
     public BlastRadius(Truth truth) {
-        super("S12 Blast radius", truth);
+        super("S12 Blast radius", truth, Tier.ONE);
         this.nodeLosses = new NodeLosses(truth);
     }
 
@@ -147,11 +147,6 @@ public final class BlastRadius extends Invariant {
         if (byFault) {
             last.remove(instance.clusterUid());
         }
-    }
-
-    @Override
-    public void touched(Roster.Instance instance) {
-        last.remove(instance.clusterUid());
     }
 
     private void disrupt(Roster.Instance process, Optional<ValkeyAction.Failover> handover, String deed) {
@@ -271,16 +266,12 @@ public final class BlastRadius extends Invariant {
                 || processes.stream().anyMatch(process -> !process.server().answers())) {
             return true;
         }
-        // A shard has a second primary with other slots after its displaced volume has started.
         List<Roster.Instance> owners =
                 processes.stream().filter(BlastRadius::owns).toList();
-        List<SlotSet> slots = owners.stream()
+        long primaries = owners.stream()
                 .filter(heir -> owners.stream().noneMatch(old -> wasCutOffInSync(heir, old)))
-                .map(owner -> Truth.ownSlots(owner.server()))
-                .toList();
-        return !owners.isEmpty()
-                && SlotSet.union(slots).size()
-                        == slots.stream().mapToInt(SlotSet::size).sum()
+                .count();
+        return primaries == 1
                 && processes.stream()
                         .filter(process -> !owns(process) && earlier.members().contains(process.podUid()))
                         .allMatch(process -> owners.stream()

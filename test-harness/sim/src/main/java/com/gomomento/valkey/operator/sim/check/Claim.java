@@ -1,16 +1,14 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.sim.valkey.Server;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
- * S1: a process may claim slots only if no other process of its cluster owns them. A process whose pod is Terminating
- * or gone counts while it can be reached, because its kubelet may be stuck.
+ * S1: a process may claim slots only if no other process of its cluster owns them. In tier 1, a process whose pod is Terminating
+ * or gone counts while it can be reached, because its kubelet may be stuck. After a second fault, the operator may not reach that process,
+ * and may go on without it.
  *
- * <p>Exception: a second operator, which exists only while a lease changes hands, may have assigned the slots since
+ * <p>Exception: a second operator may have assigned the slots since
  * this operator's last look. The higher epoch then wins, and both processes are empty.
  */
 public final class Claim extends Invariant {
@@ -22,20 +20,17 @@ public final class Claim extends Invariant {
      */
     private static final long LAST_LOOK_MILLIS = 150;
 
-    /** The operator that told a server to claim slots, and the time. */
-    private record Told(String operator, long atMillis) {}
-
-    private final Map<NodeId, Told> told = new HashMap<>();
-    private String operator = "";
+    private final OtherOperators others;
 
     /** Checks the world that {@code truth} shows. */
     public Claim(Truth truth) {
         super("S1 Claim", truth);
+        this.others = new OtherOperators(truth, LAST_LOOK_MILLIS);
     }
 
     @Override
     public void acting(String name) {
-        operator = name;
+        others.acting(name);
     }
 
     @Override
@@ -45,7 +40,8 @@ public final class Claim extends Invariant {
         }
         truth().roster().find(server.id()).ifPresent(claimant -> {
             for (Roster.Instance other : truth().roster().existing(claimant.clusterUid())) {
-                boolean livesOn = truth().isKnown(other)
+                boolean livesOn = truth().tier() == Tier.ONE
+                        && truth().isKnown(other)
                         && other.server().answers()
                         && !truth().cutOff(other)
                         && !truth().isIsolated(other);
@@ -53,7 +49,7 @@ public final class Claim extends Invariant {
                 check(
                         !there
                                 || other.equals(claimant)
-                                || toldByAnother(other)
+                                || others.haveJustTold(other.server().id())
                                 || !Truth.ownSlots(other.server()).intersects(claim.slots()),
                         claimant + " claims slots that " + other + " owns");
             }
@@ -63,18 +59,7 @@ public final class Claim extends Invariant {
     @Override
     public void afterCommand(ValkeyAction action, Server server) {
         if (action instanceof ValkeyAction.ClaimSlots) {
-            told.put(server.id(), new Told(operator, truth().timeline().nowMillis()));
+            others.note(server.id());
         }
-    }
-
-    /**
-     * True if another operator told this process to claim slots so recently that the acting operator may not have seen
-     * it.
-     */
-    private boolean toldByAnother(Roster.Instance process) {
-        Told last = told.get(process.server().id());
-        return last != null
-                && !last.operator().equals(operator)
-                && truth().timeline().nowMillis() - last.atMillis() < LAST_LOOK_MILLIS;
     }
 }

@@ -17,38 +17,44 @@ import java.util.TreeSet;
  * replaces either. Two running migrations have no slot in common. A primary may hand over with open slots whose target can't read
  * the keys of their source, because nothing else ends that migration.
  *
- * <p>Only a single operator is checked. With two, one may start a migration just after the other has looked. The engine
- * then ends the migration, and the keys stay where they were.
+ * <p>Exception: a second operator may start a migration just after this one has looked. The engine then ends the migration, and the keys
+ * stay where they were.
  */
 public final class Exclusion extends Invariant {
 
-    private final boolean alone;
+    /** An operator may act on news this old: the time that one observation and one action take. */
+    private static final long UNSEEN_MILLIS = 3_000;
 
-    /** Checks the world that {@code truth} shows. {@code alone} is true if there is only one operator. */
-    public Exclusion(Truth truth, boolean alone) {
+    private final OtherOperators others;
+
+    Exclusion(Truth truth) {
         super("S13 Exclusion", truth);
-        this.alone = alone;
+        this.others = new OtherOperators(truth, UNSEEN_MILLIS);
+    }
+
+    /** Checks the world that {@code truth} shows. {@code alone} has no effect. */
+    public Exclusion(Truth truth, boolean alone) {
+        this(truth);
+    }
+
+    @Override
+    public void acting(String operator) {
+        others.acting(operator);
     }
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
-        if (alone) {
-            deleted(verb, before)
-                    // A process that is out of reach and being replaced takes part in no move, whatever the other end
-                    // still believes.
-                    .filter(process -> process.server().answers() && !truth().cutOff(process))
-                    .ifPresent(process -> check(
-                            !migrates(process, true),
-                            "an operator deletes pod " + before.key().name()
-                                    + ", which takes part in a slot migration"));
-        }
+        deleted(verb, before)
+                // A process that is out of reach and being replaced takes part in no move, whatever the other end
+                // still believes.
+                .filter(process -> process.server().answers() && !truth().cutOff(process))
+                .ifPresent(process -> check(
+                        !migrates(process, true),
+                        "an operator deletes pod " + before.key().name() + ", which takes part in a slot migration"));
     }
 
     @Override
     public void beforeCommand(ValkeyAction action, Server server) {
-        if (!alone) {
-            return;
-        }
         if (action instanceof ValkeyAction.Failover failover && truth().isVoluntary(failover)) {
             truth().roster()
                     .find(failover.primary())
@@ -57,22 +63,27 @@ public final class Exclusion extends Invariant {
                             primary + " is told to hand over, but takes part in a slot migration"));
         }
         if (action instanceof ValkeyAction.MoveSlots move) {
-            truth().roster().find(server.id()).ifPresent(source -> {
-                for (Roster.Instance other : truth().roster().existing(source.clusterUid())) {
-                    // A process that is out of reach may have lost its shard to the source. The move that it still
-                    // believes in is then over.
-                    if (truth().cutOff(other)) {
-                        continue;
-                    }
-                    SlotSet moving = SlotSet.union(under(other.server().report()).stream()
-                            .filter(migration -> !migration.source().equals(server.id()))
-                            .map(SlotMigration::slots)
-                            .toList());
-                    check(
-                            !moving.intersects(move.slots()),
-                            move.node() + " is told to move slots that " + other + " is already moving");
-                }
-            });
+            truth().roster().find(server.id()).ifPresent(source -> checkOverlap(move, source));
+            others.note(server.id());
+            others.note(move.target().nodeId());
+        }
+    }
+
+    private void checkOverlap(ValkeyAction.MoveSlots move, Roster.Instance source) {
+        for (Roster.Instance other : truth().roster().existing(source.clusterUid())) {
+            // A process that is out of reach may have lost its shard to the source. The move that it still
+            // believes in is then over.
+            if (truth().cutOff(other)) {
+                continue;
+            }
+            SlotSet moving = SlotSet.union(under(other.server().report()).stream()
+                    .filter(migration ->
+                            !migration.source().equals(source.server().id()))
+                    .map(SlotMigration::slots)
+                    .toList());
+            check(
+                    !moving.intersects(move.slots()),
+                    move.node() + " is told to move slots that " + other + " is already moving");
         }
     }
 
@@ -97,7 +108,8 @@ public final class Exclusion extends Invariant {
                 }
             }
         }
-        return ends.contains(process.server().id());
+        return ends.contains(process.server().id())
+                && !others.haveJustTold(process.server().id());
     }
 
     private boolean isStalled(Server server, OpenSlot slot) {

@@ -70,7 +70,7 @@ public final class Goal {
      * @param witness decides which of the differences an operator could have known
      */
     Optional<String> gapOfServers(Stored cluster, Witness witness) {
-        return pods(cluster, witness).or(() -> servers(cluster, witness));
+        return pods(cluster).or(() -> servers(cluster, witness));
     }
 
     private Optional<String> servers(Stored cluster, Witness witness) {
@@ -83,7 +83,7 @@ public final class Goal {
         Set<NodeId> gone = remnants(cluster);
         truth.roster().all().stream()
                 .filter(process -> process.clusterUid().equals(cluster.uid())
-                        && (truth.machines().leftBehind(process.podUid()) || witness.holdsForRemnant(process)))
+                        && truth.machines().leftBehind(process.podUid()))
                 .forEach(process -> gone.add(process.server().id()));
         return servers(cluster, processes, gone, witness);
     }
@@ -93,16 +93,6 @@ public final class Goal {
 
         /** Returns {@code gap}, the problem in one server's view, if it counts. Returns empty otherwise. */
         Optional<String> judge(Roster.Instance process, Optional<String> gap);
-
-        /** True if the pod of a process ended long after its deadline, and an operator may not know it yet. */
-        default boolean holdsForRemnant(Roster.Instance process) {
-            return false;
-        }
-
-        /** True if a pod is Ready, or was so recently that an operator may still believe it. */
-        default boolean holdsForReady(Stored pod) {
-            return pod.pod().state().ready();
-        }
     }
 
     private static Optional<String> status(Stored cluster) {
@@ -134,7 +124,7 @@ public final class Goal {
         if (!names(pods).equals(names(nodes))) {
             return Optional.of("its pods are " + names(pods) + " and its ValkeyNodes " + names(nodes));
         }
-        return pods(cluster, (process, gap) -> gap)
+        return pods(cluster)
                 .or(() -> inputs(cluster, pods))
                 .or(() -> support(cluster))
                 .or(() -> records(pods, nodes))
@@ -149,14 +139,14 @@ public final class Goal {
                 .toList();
     }
 
-    private Optional<String> pods(Stored cluster, Witness witness) {
+    private Optional<String> pods(Stored cluster) {
         Content.Spec spec = cluster.cluster().spec();
         List<Stored> pods = members(cluster);
         TreeMap<Integer, Integer> perShard = new TreeMap<>();
         for (Stored pod : pods) {
             perShard.merge(pod.pod().shard().index(), 1, Integer::sum);
             Content.PodState state = pod.pod().state();
-            if (state.phase() != PodView.Phase.RUNNING || !witness.holdsForReady(pod) || pod.terminating()) {
+            if (state.phase() != PodView.Phase.RUNNING || !state.ready() || pod.terminating()) {
                 return Optional.of("pod " + pod.key().name() + " is not ready");
             }
         }

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
-import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
@@ -15,6 +14,8 @@ import java.util.TreeMap;
 /**
  * S18: a status may turn Active only if the cluster matched its spec within the last 25 s. It need not match at this
  * very moment. Slow calls may lie between an observation and the status that results from it.
+ *
+ * <p>That is promised in tier 1, because a second fault can hide the first from an operator. In no tier is a status Active but not Available.
  */
 public final class HonestStatus extends Invariant implements Goal.Witness {
 
@@ -24,17 +25,8 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
     /** How long news of a fault may take. */
     private static final long UNHEARD_MILLIS = 1_000;
 
-    /** How long a watch may hear nothing. */
-    private static final long DEAF_MILLIS = 30_000;
-
     private final Goal goal;
     private final Map<String, Long> lastGoodMillis = new TreeMap<>();
-
-    /** When pods ended that should have ended earlier, by UID. */
-    private final Map<String, Long> endedLateMillis = new TreeMap<>();
-
-    /** When each pod was last Ready, by UID. The value is {@link Long#MAX_VALUE} while the pod is Ready. */
-    private final Map<String, Long> readyMillis = new TreeMap<>();
 
     /** When each server last had the right view: all members and no others. */
     private final Map<NodeId, Long> lastKnewMillis = new TreeMap<>();
@@ -46,27 +38,6 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
     public HonestStatus(Truth truth) {
         super("S18 Honest status", truth);
         this.goal = new Goal(truth);
-        truth.api().listen(this::changed);
-    }
-
-    private void changed(ApiServer.Change change) {
-        Stored object = change.object();
-        boolean late = change.deleted()
-                && object.key().kind() == Kind.POD
-                && object.deadline()
-                        .filter(deadline -> deadline.isBefore(truth().timeline().now()))
-                        .isPresent();
-        if (late) {
-            endedLateMillis.put(object.uid(), truth().timeline().nowMillis());
-        }
-        if (object.key().kind() == Kind.POD) {
-            long now = truth().timeline().nowMillis();
-            if (object.pod().state().ready()) {
-                readyMillis.put(object.uid(), Long.MAX_VALUE);
-            } else {
-                readyMillis.replace(object.uid(), Long.MAX_VALUE, now);
-            }
-        }
     }
 
     @Override
@@ -118,19 +89,6 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         return gap.filter(_ -> now - lastKnewMillis.getOrDefault(id, Long.MIN_VALUE / 2) > EVERY_MILLIS);
     }
 
-    @Override
-    public boolean holdsForRemnant(Roster.Instance process) {
-        return Optional.ofNullable(endedLateMillis.get(process.podUid()))
-                .filter(ended -> truth().timeline().nowMillis() - ended <= DEAF_MILLIS)
-                .isPresent();
-    }
-
-    @Override
-    public boolean holdsForReady(Stored pod) {
-        long last = readyMillis.getOrDefault(pod.uid(), Long.MIN_VALUE / 2);
-        return truth().timeline().nowMillis() - last <= DEAF_MILLIS;
-    }
-
     /** Identifies a spec. Leaves out {@code paused}, because pausing doesn't change which members are wanted. */
     private static String key(Stored cluster) {
         Content.Spec spec = cluster.cluster().spec();
@@ -163,9 +121,8 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
         check(
                 said.observedGeneration() <= after.cluster().generation(),
                 "a status reports generation " + said.observedGeneration() + ", which does not exist yet");
-        boolean unheard = truth().timeline().nowMillis() - lastFaultMillis <= UNHEARD_MILLIS
-                || truth().owned(Kind.POD, after.uid()).stream().anyMatch(pod -> onlyAWatchTells(pod, said));
-        if (said.observedGeneration() < after.cluster().generation() || unheard) {
+        boolean unheard = truth().timeline().nowMillis() - lastFaultMillis <= UNHEARD_MILLIS;
+        if (said.observedGeneration() < after.cluster().generation() || unheard || truth().tier() != Tier.ONE) {
             return;
         }
         note(after);
@@ -174,16 +131,6 @@ public final class HonestStatus extends Invariant implements Goal.Witness {
                 truth().timeline().nowMillis() - lastGood <= SHORTLY_MILLIS,
                 after.key() + " turned Active without matching its spec: "
                         + members(after).orElse("nothing is wrong"));
-    }
-
-    /** True if a member that still answers was evicted or called Failed so lately that a deaf watch may not have told it. */
-    private boolean onlyAWatchTells(Stored pod, ClusterStatus said) {
-        return (pod.terminating() || pod.pod().state().finished())
-                && holdsForReady(pod)
-                && truth().machines().container(pod.uid()).isPresent()
-                && said.nodes().stream()
-                        .anyMatch(
-                                node -> node.name().toString().equals(pod.key().name()));
     }
 
     static boolean active(ClusterStatus status) {

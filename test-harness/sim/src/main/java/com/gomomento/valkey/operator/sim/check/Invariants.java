@@ -22,7 +22,7 @@ public final class Invariants implements WriteListener {
     private final ReplacementFirst replacementFirst;
     private final List<Invariant> all = new ArrayList<>();
 
-    /** Checks the world that {@code truth} shows. {@code alone} is true if there is only one operator. */
+    /** Checks the world that {@code truth} shows. {@code alone} has no effect. */
     public Invariants(Truth truth, boolean alone) {
         this.lastCopy = new LastCopy(truth);
         this.replacementFirst = new ReplacementFirst(truth);
@@ -40,7 +40,7 @@ public final class Invariants implements WriteListener {
                 new NoMerge(truth),
                 new DistinctEpochs(truth),
                 new BlastRadius(truth),
-                new Exclusion(truth, alone),
+                new Exclusion(truth),
                 new Ownership(truth),
                 new InvalidIsInert(truth),
                 new BootstrapOnce(truth),
@@ -51,7 +51,7 @@ public final class Invariants implements WriteListener {
                 new OnePrimary(truth),
                 new NewerData(truth),
                 new ClosedToStrangers(truth),
-                new AnnouncedPorts(truth, alone),
+                new AnnouncedPorts(truth),
                 new NoWriteStorm(truth));
     }
 

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
-import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
@@ -19,10 +18,9 @@ import java.util.function.Predicate;
  *   <li>Processes with higher epochs own the slots now, or did a moment ago. Clients used their newer data, so nothing
  *       may return to the old owner.
  *   <li>The process is cut off from most others, and one that is not serves the slots.
- *   <li>The process hung for 25 s, or was silent that long and its pod is not Ready. A replica has a copy.
+ *   <li>The process hung for 25 s, or was cut off that long and its pod is not Ready. A replica has a copy.
  *   <li>With {@code onNodeLoss: Fast}: a replica with a copy has not reached the process a moment ago, and its pod is not Ready or its
  *       kubelet is out of reach.
- *   <li>The process has started on an old volume and is still held back, and a replica was promoted meanwhile.
  * </ol>
  */
 public final class ReplacementFirst extends Invariant {
@@ -30,24 +28,15 @@ public final class ReplacementFirst extends Invariant {
     /** An operator may act on news this old: the time that one observation and one action take. */
     private static final long UNSEEN_MILLIS = 3_000;
 
-    /**
-     * Absences with a shorter gap between them count as one. An operator looks at an unsettled cluster every 5 s, and
-     * does not see an answer between two looks.
-     */
-    private static final long BETWEEN_LOOKS_MILLIS = 7_000;
-
     private static final long LONG_MILLIS = 25_000;
 
     private static final long EVERY_MILLIS = 500;
 
-    /** A period of absence. It may contain gaps that an operator does not see. */
+    /** A period of absence. */
     private record Absence(long fromMillis, long toMillis) {}
 
     /** When each process was cut off from most of the others. */
     private final Map<NodeId, Absence> cutOffs = new TreeMap<>();
-
-    /** When each process was cut off or frozen. */
-    private final Map<NodeId, Absence> silences = new TreeMap<>();
 
     /** When each process was frozen. */
     private final Map<NodeId, Absence> standstills = new TreeMap<>();
@@ -59,7 +48,7 @@ public final class ReplacementFirst extends Invariant {
 
     /** Checks the world that {@code truth} shows. */
     public ReplacementFirst(Truth truth) {
-        super("S4 Replacement first", truth);
+        super("S4 Replacement first", truth, Tier.ONE);
         this.nodeLosses = new NodeLosses(truth);
     }
 
@@ -74,15 +63,10 @@ public final class ReplacementFirst extends Invariant {
             nextMillis = now + EVERY_MILLIS;
             nodeLosses.look();
             for (Roster.Instance process : truth().roster().all()) {
-                boolean cutOff = process.exists() && truth().network().isCut() && truth().cutOff(process);
-                if (cutOff) {
+                if (process.exists() && truth().network().isCut() && truth().cutOff(process)) {
                     note(cutOffs, process, now);
                 }
-                boolean frozen = process.exists() && process.server().isFrozen();
-                if (cutOff || frozen) {
-                    note(silences, process, now);
-                }
-                if (frozen) {
+                if (process.exists() && process.server().isFrozen()) {
                     note(standstills, process, now);
                 }
             }
@@ -93,7 +77,7 @@ public final class ReplacementFirst extends Invariant {
         absences.merge(
                 process.server().id(),
                 new Absence(now, now),
-                (last, _) -> new Absence(now - last.toMillis() <= BETWEEN_LOOKS_MILLIS ? last.fromMillis() : now, now));
+                (last, _) -> new Absence(now - last.toMillis() <= 2 * EVERY_MILLIS ? last.fromMillis() : now, now));
     }
 
     /** Returns how long an absence has lasted, in ms, even if it ended up to 3 s ago. Returns 0 if there is none. */
@@ -114,14 +98,6 @@ public final class ReplacementFirst extends Invariant {
                 && report.replication().filter(NodeReport.ReplicaLink::copied).isPresent();
     }
 
-    private static boolean wasOvertaken(Roster.Instance process, Roster.Instance other) {
-        return process.server().serves().isEmpty()
-                && process.server().report().view().lists(Start.PLACEHOLDER)
-                && !other.equals(process)
-                && other.server().successions() > 0
-                && other.server().configEpoch() >= process.server().configEpoch();
-    }
-
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
         deleted(verb, before).filter(isBehindAVolume.negate()).ifPresent(process -> {
@@ -129,7 +105,7 @@ public final class ReplacementFirst extends Invariant {
             // others are free.
             SlotSet left = Truth.ownSlots(process.server()).and(process.server().slotsWithKeys());
             boolean cutOff = lastingMillis(cutOffs, process) > 0 || truth().cutOff(process);
-            boolean lost = lastingMillis(silences, process) > LONG_MILLIS
+            boolean lost = lastingMillis(cutOffs, process) > LONG_MILLIS
                     && !truth().api().vouchesFor(before);
             boolean hung = lastingMillis(standstills, process) > LONG_MILLIS;
             boolean givenUp = lost || hung || !process.server().answeredWithin(LONG_MILLIS);
@@ -137,8 +113,7 @@ public final class ReplacementFirst extends Invariant {
                 boolean later = other.server().answeredWithin(UNSEEN_MILLIS)
                         && other.server().configEpoch() > process.server().configEpoch();
                 boolean serves = cutOff && !other.equals(process) && other.exists() && !truth().cutOff(other);
-                if (other.clusterUid().equals(process.clusterUid())
-                        && (later || serves || wasOvertaken(process, other))) {
+                if (other.clusterUid().equals(process.clusterUid()) && (later || serves)) {
                     left = left.minus(Truth.ownSlots(other.server()));
                 }
                 if ((givenUp || nodeLosses.isLost(process, before, other.server()))

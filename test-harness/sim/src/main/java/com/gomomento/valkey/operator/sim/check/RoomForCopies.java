@@ -17,7 +17,7 @@ final class RoomForCopies extends Invariant {
     private final Map<NodeId, NodeId> sources = new TreeMap<>();
 
     RoomForCopies(Truth truth) {
-        super("S20 Room for copies", truth);
+        super("S20 Room for copies", truth, Tier.TWO);
     }
 
     @Override
@@ -30,11 +30,6 @@ final class RoomForCopies extends Invariant {
             sources.put(move.target().nodeId(), server.id());
             check(true, "");
         }
-    }
-
-    @Override
-    public void touched(Roster.Instance instance) {
-        sources.remove(instance.server().id());
     }
 
     @Override

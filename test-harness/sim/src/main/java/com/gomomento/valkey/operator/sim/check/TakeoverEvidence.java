@@ -12,7 +12,7 @@ import java.util.Optional;
  * <p>A takeover without the primary's consent is allowed only if the primary has ended, is frozen or has lost its pod.
  * A majority may also elect a replica if a partition has reset all its connections to the primary, which then looks dead to each voter,
  * or if {@link NodeLosses} calls the primary lost.
- * No other replica of this primary may have more data.
+ * In tier 1, no other replica of this primary may have more data.
  */
 public final class TakeoverEvidence extends Invariant {
     private final NodeLosses nodeLosses;
@@ -51,7 +51,9 @@ public final class TakeoverEvidence extends Invariant {
                 check(
                         dead || isOutvoted(primary.get(), server) || isLostWithNode(primary.get(), server),
                         failover.node() + " is told to take over from a primary that is alive");
-                truth().roster().find(server.id()).ifPresent(taker -> checkBest(taker, failover));
+                if (truth().tier() == Tier.ONE) {
+                    truth().roster().find(server.id()).ifPresent(taker -> checkBest(taker, failover));
+                }
             }
         }
     }
@@ -80,11 +82,8 @@ public final class TakeoverEvidence extends Invariant {
 
     private void checkBest(Roster.Instance taker, ValkeyAction.Failover failover) {
         for (Roster.Instance other : truth().roster().existing(taker.clusterUid())) {
-            // Siblings out of reach don't count, because the operator does not wait for them for ever. Nor do replicas
-            // that somebody moved here by hand: they may have another shard's data.
-            boolean sibling = other.server().answers()
-                    && other.shard().equals(taker.shard())
-                    && truth().network().reaches(taker.server(), other.server())
+            // A sibling may be cut off together with the primary. The operator does not wait for it for ever.
+            boolean sibling = truth().network().reaches(taker.server(), other.server())
                     && truth().podStays(other)
                     && other.server().report().self().primary().equals(Optional.of(failover.primary()));
             // The offset of a former primary that has never been in sync may be of another history.

@@ -2,9 +2,6 @@ package com.gomomento.valkey.operator.sim.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -30,9 +27,13 @@ class SeedsTest {
     /** Every probe of a journey would take minutes; all of them are run by {@code ./dev sim --probe}. */
     private static final int STRIDE = SAMPLE ? 51 : 17;
 
-    private static String failure(Course.Result result) {
+    static String failure(Course.Result result) {
         return result.violation()
-                .map(violation -> "seed " + result.scenario().seed() + ": " + violation.getMessage())
+                .map(violation -> "seed " + result.scenario().seed() + " in " + result.tier() + ": "
+                        + violation.getMessage()
+                        + (result.scenario().probe().isPresent()
+                                ? ""
+                                : "\n  shrink it: ./dev sim --world '" + Scenarios.write(result.scenario()) + "'"))
                 .orElse("");
     }
 
@@ -59,24 +60,10 @@ class SeedsTest {
     }
 
     @Test
-    @Tag("long")
-    void noSeedThatOnceFailedFailsAgain() throws IOException {
-        assertThat(failures(keptSeeds("/kept-seeds.txt"))).isEmpty();
-    }
-
-    @Test
     void noneOfTheFirstStandaloneAndExternalSeedsFails() {
         assertThat(failures(LongStream.rangeClosed(1, 15), Scenarios::drawStandalone))
                 .isEmpty();
         assertThat(failures(LongStream.rangeClosed(1, 5), Scenarios::drawExternal))
-                .isEmpty();
-    }
-
-    /** In 661, an operator promoted a second replica, because the first had answered it just before its own promotion. In 518, a server whose pod was gone was taken to have the memory of a spec that had grown since. In 618, a replica took over beside a silent sibling with more data. */
-    @Test
-    @Tag("long")
-    void noStandaloneSeedThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(518, 618, 661), Scenarios::drawStandalone))
                 .isEmpty();
     }
 
@@ -96,17 +83,6 @@ class SeedsTest {
                 .isEmpty();
     }
 
-    /**
-     * In the first two, the user gave up a refill, and an open server got the slots while the status still had the refill. In 990200096,
-     * a replica took over with too low an epoch, and a new pod in its shard held up the cure.
-     */
-    @Test
-    @Tag("long")
-    void noSeedWithBackupsThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(880000032, 880000088, 990200096), Scenarios::drawBackups))
-                .isEmpty();
-    }
-
     @Test
     @Tag("long")
     void noneOfTheOtherSeedsWithBackupsFails() {
@@ -119,14 +95,6 @@ class SeedsTest {
     @Test
     void noneOfTheFirstSeedsWithVolumesFails() {
         assertThat(failures(LongStream.rangeClosed(1, 4), Scenarios::drawVolumes))
-                .isEmpty();
-    }
-
-    /** In 378 a shard was formed empty beside a usable volume, and in 551 retention deleted a backup that was newer than the volume. In 71 a shard started from a volume with another shard's data. In 408 two operators left a pod whose claim did not exist. In 880000054 a primary handed over while the other shard was not back yet. In 25 two operators overwrote the note of a claim. */
-    @Test
-    @Tag("long")
-    void noSeedWithVolumesThatOnceFailedFailsAgain() {
-        assertThat(failures(LongStream.of(25, 71, 351, 378, 408, 551, 880_000_054), Scenarios::drawVolumes))
                 .isEmpty();
     }
 
@@ -148,17 +116,6 @@ class SeedsTest {
     void noneOfTheOtherSeedsWithRolloutsFails() {
         assertThat(failures(LongStream.rangeClosed(5, 40), Scenarios::drawRollouts))
                 .isEmpty();
-    }
-
-    static LongStream keptSeeds(String resource) throws IOException {
-        try (InputStream file = Objects.requireNonNull(SeedsTest.class.getResourceAsStream(resource))) {
-            List<String> seeds = new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(line -> line.replaceAll("#.*", "").strip())
-                    .filter(line -> !line.isEmpty())
-                    .toList();
-            return Turns.ofThisShare(seeds).mapToLong(Long::parseLong);
-        }
     }
 
     static Stream<String> journeys() {

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.harness.week;
 
+import com.gomomento.valkey.operator.sim.check.Tier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +68,13 @@ record Day(Shape before, Operation operation, Optional<Fault> fault, int afterPo
         return (operation == Operation.IMPORT ? 2 : 1) * (Math.max(before().pods(), after().pods()) + 1);
     }
 
+    /** A day has one fault, and its cluster has recovered before the next. But a cluster may be deleted while its disk is full. */
+    Tier tier() {
+        return operation == Operation.RECREATE && beginsWithFullDisk() ? Tier.THREE : Tier.ONE;
+    }
+
     @Override
     public String toString() {
-        return operation + fault.map(kind -> " with " + kind).orElse("");
+        return operation + fault.map(kind -> " with " + kind).orElse("") + " (" + tier() + ")";
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.gomomento.valkey.operator.harness.docs.Guide;
+import com.gomomento.valkey.operator.sim.check.Tier;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,15 @@ class WeekTest {
                 .containsEntry("requests.cpu", new Quantity("1600m"))
                 .containsEntry("requests.memory", new Quantity("1Gi"))
                 .containsEntry("requests.storage", new Quantity("640Mi"));
+    }
+
+    @Test
+    void theDayThatCiPlaysIsOfTier1AndAClusterDeletedDuringAFaultOfTier3() {
+        Shape shape = new Shape(Set.of(Feature.VOLUMES), 1, 0, List.of());
+
+        assertThat(Week.draw(Week.FIRST_OF_GUIDES).firstDays(1).allDays()).allMatch(day -> day.tier() == Tier.ONE);
+        assertThat(Day.draw(shape, Operation.RECREATE, Fault.FULL_DISK, new Random(1)))
+                .hasToString("RECREATE with FULL_DISK (tier 3)");
     }
 
     @Test

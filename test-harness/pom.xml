@@ -110,13 +110,14 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- The first day of the production week that VALKEY_OPERATOR_SOAK_SEED names, or of a fresh one. -->
+                <!-- The first day of the listed week that begins with the production guides. Fresh weeks run nightly. -->
                 <id>week</id>
                 <configuration>
                   <includes>
                     <include>**/Soak.java</include>
                   </includes>
                   <environmentVariables>
+                    <VALKEY_OPERATOR_SOAK_SEED>999000000</VALKEY_OPERATOR_SOAK_SEED>
                     <VALKEY_OPERATOR_SOAK_DAYS>1</VALKEY_OPERATOR_SOAK_DAYS>
                   </environmentVariables>
                 </configuration>

@@ -6,12 +6,17 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      tier:
+        description: The word after ./dev test
+        type: string
+        default: all
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ inputs.tier || 'all' }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -43,10 +48,14 @@ jobs:
           # The tests of upgrades and of the Java API build earlier commits.
           fetch-depth: 0
           persist-credentials: false
-      - run: ./dev test all
+      - run: ./dev test "$TIER"
+        env:
+          TIER: ${{ inputs.tier || 'all' }}
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
-          path: "**/target/*-reports"
+          path: |
+            **/target/*-reports
+            test-harness/target/weeks

@@ -18,6 +18,8 @@
   <properties>
     <!-- Thousands of worlds: here the optimising JIT earns its time. The file has the flags of ./dev sim. -->
     <test.jvm.args>@jvm.args --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+    <!-- ./dev test runs these tests later than those of the other modules. -->
+    <skipSimulatorTests>${skipUnitTests}</skipSimulatorTests>
   </properties>
 
   <dependencies>
@@ -34,6 +36,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <skip>${skipSimulatorTests}</skip>
           <properties>
             <!-- Every test may run beside every other, because worlds share nothing. The tests' threads are a plain pool:
                  in a ForkJoinPool, a test that waits for its parallel stream would begin other tests meanwhile. -->

@@ -8,7 +8,7 @@
 #   scenarios     the other scenarios that can run beside each other
 #   disturbances  scenarios that harm the operator, one at a time
 #   outages       scenarios that harm Kubernetes, one at a time
-#   week          the first day of one production week
+#   week          the first day of the week that begins with the production guides
 #
 # Each group gets a fresh instance that belongs to the tests alone, and is ended afterwards, whatever the result.
 
@@ -16,10 +16,7 @@
 prepare_integration_tests() {
     local beside
     choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
-    {
-        prepare_parts operator
-        ensure_released_images
-    } &
+    prepare_parts operator &
     beside=$!
     compile_integration_tests
     wait "$beside" || exit 1 # it has said why
@@ -46,6 +43,7 @@ test_named() {
     prepare_integration_tests
     prepare_parts operator
     if [[ $* == *"$POLICY_TEST"* ]]; then ensure_kube_router; fi
+    if [[ $* =~ Format|Soak ]]; then ensure_released_images; fi
     maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
 }
@@ -53,9 +51,7 @@ test_named() {
 # compile_integration_tests: compiles and fetches all that the groups need, because Maven can't reach anything from inside a
 # cluster's network.
 compile_integration_tests() {
-    ensure_packages gcc gcc libc6-dev # for a module of the servers
-    ensure_modules
-    if has_conda; then ensure_data_tools; fi
+    prepare_tools_of_tests
     step "Compile the integration tests"
     build_all -P it -DskipITs failsafe:integration-test failsafe:verify
     # Maven fetches what runs the tests only when there are tests to run.
@@ -63,6 +59,12 @@ compile_integration_tests() {
         maven -q -pl core surefire:test
     fi
     step_done
+}
+
+prepare_tools_of_tests() {
+    ensure_packages gcc gcc libc6-dev # for a module of the servers
+    ensure_modules
+    if has_conda; then ensure_data_tools; fi
 }
 
 # build_all ARGUMENT...: always up to "package". With an earlier phase, modules see each other's folders instead of jars, and

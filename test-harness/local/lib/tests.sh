@@ -1,15 +1,18 @@
 # shellcheck shell=bash
 # ./dev test: its tiers, which parts each of them runs, and what may run beside what. docs/dev/TESTING.md says what they check.
 
-TIERS=(main ci rest all shell quick sim api image site local it mutation soak release)
+TIERS=(main ci rest all nightly shell quick sim api image site local it mutation soak release)
 # Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
 OLDER_TOURS=("group tour 1.30" "group tour 1.33")
 LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
+# The tests of upgrades need the images of earlier releases. They are built beside the servers' tests, before any Kubernetes starts.
+PLAIN_PARTS=releases,api
+NIGHTLY_WORLDS=1000
 SHORT_GROUPS=("group week" "group parts" "${OLDER_TOURS[@]}")
 REST_PARTS=("${LONG_GROUPS[@]}" local "${SHORT_GROUPS[@]}" site)
 
 # command_test [--kubernetes VERSION] [TIER]: after "it" may stand the names of integration tests, to run only those; after
-# "mutation" those of packages; after "soak" and "ci" their options.
+# "mutation" those of packages; after "soak", "ci" and "nightly" their options.
 command_test() {
     local tier start passed
     if [ "${1:-}" = --kubernetes ]; then
@@ -19,15 +22,18 @@ command_test() {
         shift 2
     fi
     tier=${1:-main}
-    [ $# -lt 2 ] || [[ "$1" =~ ^(it|soak|ci|mutation)$ ]] || die "test: '$2' after '$1': only it, soak, ci and mutation take more words"
+    [ $# -lt 2 ] || [[ "$1" =~ ^(it|soak|ci|nightly|mutation)$ ]] || die "test: '$2' after '$1': only it, soak, ci, nightly and mutation take more words"
     shift || true
     [[ " ${TIERS[*]} " == *" $tier "* ]] || die "test: no tier '$tier'; there are ${TIERS[*]}"
     if [ "$tier" = ci ]; then
         choose_turn "$@"
         set --
+    elif [ "$tier" = nightly ]; then
+        choose_night "$@"
+        set --
     fi
     case $tier$# in
-        ci0 | rest0 | all0 | it0 | local0)
+        ci0 | nightly0 | rest0 | all0 | it0 | local0)
             has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
             ;;
     esac
@@ -39,6 +45,7 @@ command_test() {
     case $tier$# in
         main0) run_main ;;
         ci0) when_compiled run_turn ;;
+        nightly0) run_night ;;
         rest0) when_compiled run_rest ;;
         all0)
             run_main
@@ -57,15 +64,23 @@ command_test() {
     set -- "$(wc -l <"$RESULTS")"
     rm "$RESULTS"
     [ "$tier" != ci ] || say_turn
+    [ "$tier" != nightly ] || say_night
     printf 'in all: %s s\n%d passed, %d failed\n' "$(seconds_since "$start")" "$passed" $(($1 - passed))
     [ "$passed" = "$1" ]
 }
 
+# run_main: Maven builds a module only after the tests of those that it needs. So the simulator's tests would hold up the last module,
+# and all scenarios. They run beside the scenarios instead, which wait for much of their time.
 run_main() {
-    start_lane quick run_part quick
-    start_lane shell run_parts images shell
+    start_lane quick run_part quick others
+    start_lane shell run_parts images shell tools
     await_lanes
-    when_compiled run_main_scenarios
+    when_compiled run_scenarios_and_worlds
+}
+
+run_scenarios_and_worlds() {
+    start_lane sim at_low_priority run_part sim short
+    run_main_scenarios
 }
 
 # when_compiled COMMAND...: runs it unless the integration tests or the image fail to build.
@@ -76,7 +91,7 @@ when_compiled() {
 
 run_all_groups() {
     run_main_scenarios
-    run_part servers
+    run_parts releases servers
     run_side_by_side "${LONG_GROUPS[@]}" "${SHORT_GROUPS[@]}"
 }
 
@@ -89,7 +104,7 @@ run_main_scenarios() {
 # run_rest: the simulator only computes, so it takes the time that the others leave.
 run_rest() {
     start_lane sim at_low_priority run_part sim sample
-    start_lane_with "" others run_rest_on_real_parts "api,image" "${REST_PARTS[@]}"
+    start_lane_with "" others run_rest_on_real_parts "$PLAIN_PARTS,image" "${REST_PARTS[@]}"
     await_lanes
 }
 
@@ -169,7 +184,7 @@ command_test_part() {
             ;;
         quick)
             # The compiler and the unit tests of a module use one core.
-            maven verify --threads 1C -DexcludedGroups=long,fresh
+            maven verify --threads 1C -DexcludedGroups=long,fresh ${1:+-DskipSimulatorTests}
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;
@@ -182,6 +197,9 @@ command_test_part() {
             choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
             prepare_parts operator
             ;;
+        tools) prepare_tools_of_tests ;;
+        releases) ensure_released_images ;;
+        worlds) command_sim "$@" ;;
         compile) prepare_integration_tests ;;
         servers) test_servers ;;
         group) test_group "$@" ;;
@@ -208,10 +226,14 @@ test_shell() {
     say "shellcheck: ${#scripts[@]} scripts and what they source, nothing found"
 }
 
-# test_sim all|sample: the fresh worlds of CI run in the same JVM, because a new one is slow for its first minute.
+# test_sim all|sample|short: the fresh worlds of CI run in the same JVM, because a new one is slow for its first minute.
 test_sim() {
     local groups=(-Dgroups=long)
-    [ -z "${VALKEY_OPERATOR_TEST_SHARE:-}" ] || groups=("-Dgroups=long,fresh" "-Dsim.from=$VALKEY_OPERATOR_SOAK_SEED")
+    if [ "$1" = short ]; then
+        "${MAVEN_BUILT[@]}" -pl test-harness/sim -DexcludedGroups=long,fresh -DskipUnitTests -DskipSimulatorTests=false surefire:test
+        return
+    fi
+    [ -z "${VALKEY_OPERATOR_TEST_SHARE:-}" ] || groups=("-Dgroups=long,fresh" "-Dsim.from=$VALKEY_OPERATOR_TEST_SEED")
     leave_out_other_shares surefire
     "${MAVEN_BUILT[@]}" -pl test-harness/sim "${groups[@]}" "-Dsim.extent=$1" "${LEFT_OUT[@]}" surefire:test
 }

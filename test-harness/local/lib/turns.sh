@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # ./dev test ci: all tests together don't fit into the time of CI, so four shares of them take turns. A commit chooses the share, and the
-# seed of some fresh worlds and of a fresh production week.
+# seed of some fresh worlds of the tiers 1 and 2.
+#
+# ./dev test nightly: fresh worlds of tier 3 and a fresh production week. They can find faults that no recent commit has caused.
 
 SHARES=4
 SHARES_FILE=$ROOT/test-harness/src/test/resources/shares.txt
@@ -26,24 +28,44 @@ choose_turn() {
     [ "$(git -C "$ROOT" rev-parse --is-shallow-repository 2>/dev/null)" = false ] ||
         die "test ci needs the whole history of the repository: clone it without --depth, or run 'git fetch --unshallow'"
     export VALKEY_OPERATOR_TEST_SHARE=${share:-$(($(git -C "$ROOT" rev-list --count HEAD) % SHARES + 1))}
-    export VALKEY_OPERATOR_SOAK_SEED=${seed:-$((16#$(git -C "$ROOT" rev-parse HEAD | cut -c1-7)))}
+    export VALKEY_OPERATOR_TEST_SEED=${seed:-$((16#$(git -C "$ROOT" rev-parse HEAD | cut -c1-7)))}
     say_turn
 }
 
 say_turn() {
-    say "repeat this run with: ./dev test ci --share $VALKEY_OPERATOR_TEST_SHARE --seed $VALKEY_OPERATOR_SOAK_SEED"
+    say "repeat this run with: ./dev test ci --share $VALKEY_OPERATOR_TEST_SHARE --seed $VALKEY_OPERATOR_TEST_SEED"
 }
 
 run_turn() {
-    local plain=api last=()
+    local plain=$PLAIN_PARTS last=()
     case $VALKEY_OPERATOR_TEST_SHARE in
-        1) plain="api,image" ;;
+        1) plain+=,image last=("group week") ;;
         2) last=(local) ;;
         3) last=("group parts" site) ;;
         4) last=("${OLDER_TOURS[@]}") ;;
     esac
     start_lane sim at_low_priority run_part sim sample
-    start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "group week" "${last[@]}"
+    start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "${last[@]}"
+    await_lanes
+}
+
+# choose_night [--seed S]: the weeks from 999000000 on are those of the production guides, so a fresh seed is lower.
+choose_night() {
+    if [ $# -gt 0 ]; then
+        [ $# = 2 ] && [ "$1" = --seed ] || die "test nightly: no '$*'; there is --seed S"
+        [[ "$2" =~ ^[0-9]{1,9}$ ]] || die "test nightly: '--seed' takes a whole number, not '$2'"
+    fi
+    VALKEY_OPERATOR_TEST_SEED=${2:-$(shuf -i 1000000-998999999 -n 1)}
+    say_night
+}
+
+say_night() {
+    say "repeat this run with: ./dev test nightly --seed $VALKEY_OPERATOR_TEST_SEED"
+}
+
+run_night() {
+    start_lane worlds at_low_priority run_part worlds --tier 3 --seeds "$NIGHTLY_WORLDS" --from "$VALKEY_OPERATOR_TEST_SEED"
+    start_lane soak run_part soak --seed "$VALKEY_OPERATOR_TEST_SEED"
     await_lanes
 }
 

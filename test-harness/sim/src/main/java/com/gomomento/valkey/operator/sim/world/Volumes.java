@@ -24,9 +24,6 @@ import java.util.Optional;
 /** The parts that only a world with volumes has, connected. */
 final class Volumes {
 
-    /** Worlds of lower seeds, and half of the others, have no trials. So each kept seed stays the world that it was. */
-    private static final long FIRST_SEED_WITH_TRIALS = 7_100_000;
-
     private final World world;
     private final PersistentVolumes volumes;
     private final VolumeUsers users;
@@ -49,9 +46,8 @@ final class Volumes {
         world.invariants().add(noSilentLoss);
         world.api().listen(this::tell);
         users.begin();
-        long seed = world.scenario().seed();
-        if (seed >= FIRST_SEED_WITH_TRIALS && seed % 4 >= 2) {
-            world.api().readerImage().set("operator:1", seed % 4 == 2);
+        if (world.scenario().has(Trait.TRIALS)) {
+            world.api().readerImage().set("operator:1", !world.scenario().has(Trait.TRIALS_FAIL));
         }
     }
 
@@ -116,6 +112,11 @@ final class Volumes {
         cuts.heal();
         disks.heal();
         users.settle();
+    }
+
+    /** Users run the commands that a status names. Returns false if it names none. */
+    boolean followStatus() {
+        return users.followStatus();
     }
 
     /** Users change nothing from now on, so that each further write is the operator's own doing. */

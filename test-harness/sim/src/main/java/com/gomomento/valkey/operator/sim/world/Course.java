@@ -17,7 +17,8 @@ import java.util.SortedMap;
  *
  * <ol>
  *   <li>Chaos, as the scenario plans it.
- *   <li>All faults end. Every cluster must then match its last spec within a time limit (L1).
+ *   <li>All faults end. Every cluster must then match its last spec within a time limit (L1). From tier 2 on, it may need the
+ *       command that its status names.
  *   <li>Nothing may be written any more (L2).
  * </ol>
  */
@@ -151,6 +152,8 @@ public final class Course {
     /** Waits until every cluster has matched its spec for a while. Returns the time since when they do. */
     private long settle(long healed) {
         long since = healed;
+        long deadline = healed + BOUND_MILLIS;
+        boolean helped = false;
         while (true) {
             pass(LOOK_EVERY_MILLIS);
             Optional<String> gap = goal.firstGap()
@@ -164,13 +167,27 @@ public final class Course {
                 continue;
             }
             since = world.timeline().nowMillis();
-            if (world.timeline().nowMillis() - healed > BOUND_MILLIS) {
+            if (since > deadline && !helped && followStatus()) {
+                helped = true;
+                deadline = since + BOUND_MILLIS;
+            }
+            if (since > deadline) {
                 throw new Violation(
                         "L1 Convergence",
                         BOUND_MILLIS / 1000 + " s after all faults ended, something still differs from a spec: "
                                 + gap.get());
             }
         }
+    }
+
+    /** From tier 2 on, a cluster may wait for a command that its status names. The user runs it, to see that it is the right one. */
+    private boolean followStatus() {
+        if (world.truth().tier() == Tier.ONE
+                || !world.volumes().map(Volumes::followStatus).orElse(false)) {
+            return false;
+        }
+        world.count("waited for the command in the status");
+        return true;
     }
 
     private void stayQuiet() {

@@ -61,6 +61,34 @@ class TiersTest {
     }
 
     @Test
+    @Tag("long")
+    void onlyFromTier2OnAClusterMayWaitForTheCommandInItsStatus() {
+        Course.Result two = withoutTheOnlyVolume(2);
+
+        assertThat(two.violation()).isEmpty();
+        assertThat(two.counters()).containsKey("waited for the command in the status");
+        assertThat(withoutTheOnlyVolume(1).violation().map(Violation::invariant))
+                .contains("L1 Convergence");
+    }
+
+    /** The Kubernetes node stays away for longer than the time limit of L1. */
+    private static Course.Result withoutTheOnlyVolume(int faults) {
+        World world =
+                new World(Scenarios.read("seed=1 heal=20000 SLOW_WHEN_IDLE cluster=cache standalone volumes"), false);
+        world.timeline().after(15_000, () -> {
+            for (int i = 0; i < faults; i++) {
+                world.truth().faults().strike();
+            }
+            String machine = world.machines().containers().getFirst().machine();
+            world.invariants().faultAhead();
+            world.machines().cutPower(machine);
+            world.timeline()
+                    .after(Course.BOUND_MILLIS + 60_000, () -> world.machines().reconnect(machine));
+        });
+        return Course.run(world);
+    }
+
+    @Test
     void manyWorldsOfTier1HitAPrimaryWithAVolume() {
         assertThat(LongStream.rangeClosed(1, 1_000)
                         .mapToObj(seed -> Scenarios.drawInTier(seed, Tier.ONE))

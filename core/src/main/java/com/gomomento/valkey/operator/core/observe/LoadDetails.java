@@ -12,7 +12,8 @@ import java.util.Optional;
 public final class LoadDetails {
 
     /** Nothing of this is known. */
-    public static final LoadDetails NONE = new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Map.of());
+    public static final LoadDetails NONE =
+            new LoadDetails(Optional.empty(), Optional.empty(), false, 0, Map.of(), Optional.empty());
 
     private final Optional<AppendOnlyFile> appendOnlyFile;
 
@@ -21,13 +22,16 @@ public final class LoadDetails {
     private final boolean snapshotFailed;
     private final long pingOverdueSeconds;
     private final Map<NodeId, Instant> unansweredPings;
+    private final Optional<ReplicationHistory> history;
 
     private LoadDetails(
             Optional<AppendOnlyFile> appendOnlyFile,
             Optional<LoadedModules> modules,
             boolean snapshotFailed,
             long pingOverdueSeconds,
-            Map<NodeId, Instant> unansweredPings) {
+            Map<NodeId, Instant> unansweredPings,
+            Optional<ReplicationHistory> history) {
+        this.history = history;
         this.pingOverdueSeconds = pingOverdueSeconds;
         this.unansweredPings = unansweredPings;
         this.appendOnlyFile = appendOnlyFile;
@@ -42,7 +46,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #appendOnlyFile}. */
     public LoadDetails withAppendOnlyFile(Optional<AppendOnlyFile> other) {
-        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, unansweredPings);
+        return new LoadDetails(other, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
     }
 
     /** Returns its modules; empty if it was not asked for them. */
@@ -52,7 +56,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #modules}. */
     public LoadDetails withModules(Optional<LoadedModules> other) {
-        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, unansweredPings);
+        return new LoadDetails(appendOnlyFile, other, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
     }
 
     /** Returns true if its last snapshot to disk has failed. */
@@ -62,7 +66,7 @@ public final class LoadDetails {
 
     /** Returns a copy with another {@link #snapshotFailed}. */
     public LoadDetails withSnapshotFailed(boolean failed) {
-        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, unansweredPings);
+        return new LoadDetails(appendOnlyFile, modules, failed, pingOverdueSeconds, unansweredPings, history);
     }
 
     /**
@@ -75,7 +79,7 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #pingOverdueSeconds}. */
     public LoadDetails withPingOverdueSeconds(long other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, unansweredPings);
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, unansweredPings, history);
     }
 
     /** Returns when it sent the first unanswered ping to each node that it suspects or holds failed, by its own clock. */
@@ -85,7 +89,18 @@ public final class LoadDetails {
 
     /** Returns a copy with other {@link #unansweredPings}. */
     public LoadDetails withUnansweredPings(Map<NodeId, Instant> other) {
-        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, Check.sortedCopy(other));
+        return new LoadDetails(
+                appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, Check.sortedCopy(other), history);
+    }
+
+    /** Returns where its stream of changes comes from; empty if the adapter does not report that. Lost writes then go unreported. */
+    public Optional<ReplicationHistory> history() {
+        return history;
+    }
+
+    /** Returns a copy with another {@link #history}. */
+    public LoadDetails withHistory(Optional<ReplicationHistory> other) {
+        return new LoadDetails(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, other);
     }
 
     @Override
@@ -93,6 +108,7 @@ public final class LoadDetails {
         return other instanceof LoadDetails that
                 && appendOnlyFile.equals(that.appendOnlyFile)
                 && modules.equals(that.modules)
+                && history.equals(that.history)
                 && pingOverdueSeconds == that.pingOverdueSeconds
                 && unansweredPings.equals(that.unansweredPings)
                 && snapshotFailed == that.snapshotFailed;
@@ -100,13 +116,13 @@ public final class LoadDetails {
 
     @Override
     public int hashCode() {
-        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings);
+        return Objects.hash(appendOnlyFile, modules, snapshotFailed, pingOverdueSeconds, unansweredPings, history);
     }
 
     @Override
     public String toString() {
         return "LoadDetails[appendOnlyFile=" + appendOnlyFile + ", modules=" + modules + ", snapshotFailed="
                 + snapshotFailed + ", pingOverdueSeconds=" + pingOverdueSeconds + ", unansweredPings=" + unansweredPings
-                + "]";
+                + ", history=" + history + "]";
     }
 }

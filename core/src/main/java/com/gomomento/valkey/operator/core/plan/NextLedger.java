@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
+import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
 import com.gomomento.valkey.operator.core.plan.rule.BrokenSidecars;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.EpochLead;
@@ -112,6 +113,8 @@ final class NextLedger {
                 .with(Deaths.LAST_EXITS, situation.deaths().lastExits())
                 .with(FailedMoves.FAILURES, FailedMoves.failures(situation, draft.actions()))
                 .with(FailedHandovers.FAILURES, FailedHandovers.failures(situation))
+                .with(LostWritesRule.UNREPORTED, LostWritesRule.losses(situation))
+                .with(LostWritesRule.UNEXPLAINED, LostWritesRule.unexplained(situation))
                 .with(ResizeTries.TRIES, ResizeTries.tries(situation, draft.actions()))
                 .with(ResizeTries.KUBELET_WAITS, ResizeTries.kubeletWaits(situation))
                 .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))

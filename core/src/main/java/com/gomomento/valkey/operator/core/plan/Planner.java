@@ -37,6 +37,7 @@ import com.gomomento.valkey.operator.core.plan.pods.SharedObjectsRule;
 import com.gomomento.valkey.operator.core.plan.pods.UnreachableMemberRule;
 import com.gomomento.valkey.operator.core.plan.primaries.FenceRule;
 import com.gomomento.valkey.operator.core.plan.primaries.HandoverRule;
+import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
 import com.gomomento.valkey.operator.core.plan.primaries.MisplacedPrimaryRule;
 import com.gomomento.valkey.operator.core.plan.primaries.RejoinDelayRule;
 import com.gomomento.valkey.operator.core.plan.primaries.SpreadRule;
@@ -136,7 +137,7 @@ public final class Planner {
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
             // These act only if no rule before them has anything to do.
             new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),
-            new Group("Records of pods", new BudgetRule(), new BookkeepingRule()),
+            new Group("Records of pods", new BudgetRule(), new BookkeepingRule(), new LostWritesRule()),
             // SkippedPrimaryRule has to know of a new term.
             new Group("Standalone primaries", new PrimaryRouteRule()),
             // VolumeNotesRule writes the annotations that all rules before it have asked for.

@@ -15,4 +15,12 @@ public interface KubeletPort {
      *     after an error or a time limit of several seconds
      */
     void ask(ClusterKey cluster, NodeName pod, Consumer<Boolean> answered);
+
+    /**
+     * Asks for the last few hundred lines of the log of a pod's server. Returns at once. Without them, the operator can't tell whether a
+     * former primary has lost writes or only pings, and reports that it may have lost writes.
+     *
+     * @param read is called at most once, on any thread. It is not called after an error, or by a port that can't read logs.
+     */
+    default void readLog(ClusterKey cluster, NodeName pod, Consumer<String> read) {}
 }

@@ -26,6 +26,7 @@ import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
+import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
 import com.gomomento.valkey.operator.core.reconcile.step.Execution;
 import com.gomomento.valkey.operator.core.reconcile.step.PodlessServers;
 import com.gomomento.valkey.operator.core.reconcile.step.Refusals;
@@ -50,6 +51,7 @@ final class ClusterStep {
     private final Journal journal;
     private final Planning planning;
     private final UndoneWrites undone;
+    private final DivergenceSurvey divergences;
     private final KubernetesPort.Present cluster;
     private final Instant now;
     private final Resolution resolution;
@@ -91,6 +93,7 @@ final class ClusterStep {
         this.journal = setup.journal();
         this.planning = setup.planning();
         this.undone = setup.undone();
+        this.divergences = setup.divergences();
         this.cluster = cluster;
         this.ledger = ledger;
         this.now = now;
@@ -193,7 +196,9 @@ final class ClusterStep {
         return nodes.addFindings(new Observation(seen.kubernetes(), seen.reports(), access.report()));
     }
 
-    Plan plan(Observation observation) {
+    Plan plan(Observation seen) {
+        Observation observation = divergences.addTo(
+                seen, standalone.map(StandaloneShard::lastWords).orElse(List.of()), kubernetes, context);
         Plan first = planWith(ledger, observation);
         Plan plan = SlotSurvey.withoutOldSizes(ledger, first.ledger())
                 .map(unweighed -> planWith(unweighed, observation))

@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.reconcile.backup.BackupStep;
 import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
 import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.reconcile.step.PortNeeds;
@@ -41,6 +42,7 @@ record Phases(
         ZoneSpread defaultZoneSpread,
         Planning planning,
         UndoneWrites undone,
+        DivergenceSurvey divergences,
         Optional<Inquiries> inquiries) {
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
@@ -137,6 +139,7 @@ record Phases(
     private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
         OpenConnections.closeAll(valkey, key);
         inquiries.ifPresent(running -> running.leave(key));
+        divergences.forget(key);
         return switch (read) {
             case KubernetesPort.Gone _ -> {
                 kubernetes.backups().ifPresent(port -> BackupStep.withoutCluster(port, key, journal));

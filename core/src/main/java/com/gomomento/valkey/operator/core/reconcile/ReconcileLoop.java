@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
+import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
 import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,14 @@ public final class ReconcileLoop {
             ZoneSpread defaultZoneSpread,
             Planning planning) {
         this.phases = new Phases(
-                kubernetes, valkey, journal, defaultZoneSpread, planning, new UndoneWrites(), Optional.empty());
+                kubernetes,
+                valkey,
+                journal,
+                defaultZoneSpread,
+                planning,
+                new UndoneWrites(),
+                new DivergenceSurvey(),
+                Optional.empty());
     }
 
     /**
@@ -76,6 +84,7 @@ public final class ReconcileLoop {
                 setup.defaultZoneSpread(),
                 setup.planning(),
                 setup.undone(),
+                setup.divergences(),
                 inquiries);
     }
 

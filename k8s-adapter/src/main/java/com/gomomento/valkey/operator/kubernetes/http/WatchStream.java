@@ -87,7 +87,7 @@ public final class WatchStream implements AsyncBody.Consumer<List<ByteBuffer>>, 
      * @param deadline in {@link System#nanoTime}. After it, or if the connection breaks, reading throws an
      *     {@code IOException}
      */
-    InputStream bytes(long deadline) throws IOException {
+    public InputStream bytes(long deadline) throws IOException {
         InputStream sent = bytes(deadline, false);
         return compressed ? new GZIPInputStream(sent, COMPRESSED_BUFFER_BYTES) : sent;
     }

@@ -131,4 +131,11 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     public String condition(String type) {
         return new Backups(scenario).condition(cluster, type);
     }
+
+    /** True if DataLost reports nothing but writes that a replaced primary has taken. */
+    public boolean hasLostOnlyWrites() {
+        return new Backups(scenario)
+                .status(cluster, "conditions[?(@.type=='DataLost')].reason")
+                .equals("WritesLost");
+    }
 }

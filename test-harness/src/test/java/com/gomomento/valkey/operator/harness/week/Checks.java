@@ -67,7 +67,8 @@ record Checks(Tenant tenant, Application application, SecretScan secrets) {
     }
 
     /**
-     * The cluster has all that was acknowledged, apart from what the fault may cost. It reports a lost shard, and only that.
+     * The cluster has all that was acknowledged, apart from what the fault may cost. It reports a lost shard, and may report
+     * the writes of a primary that the fault has disturbed.
      *
      * @param reported true if a status has had {@code DataLost} today
      * @param shards the shard of each slot at the start of the day
@@ -79,7 +80,8 @@ record Checks(Tenant tenant, Application application, SecretScan secrets) {
         if (day.operation() == Operation.RESTORE) {
             excuses.add(new Ledger.Excuse.Rollback(_ -> true, backedUp));
         }
-        if (reported && cost.mayLoseAShard()) {
+        boolean onlyWrites = reported && tenant.hasLostOnlyWrites();
+        if (reported && !onlyWrites && cost.mayLoseAShard()) {
             excuses.add(new Ledger.Excuse.Rollback(cost.lostSlots(shards), backedUp));
         }
         Map<Integer, Ledger.Found> found =
@@ -91,7 +93,10 @@ record Checks(Tenant tenant, Application application, SecretScan secrets) {
                     + (reported ? "" : ", and no status says so") + ": "
                     + String.join("; ", problems.subList(0, Math.min(SHOWN, problems.size()))));
         }
-        if (reported && !cost.mayLoseAShard()) {
+        if (onlyWrites && !cost.hasDisturbedServers()) {
+            throw new ScenarioFailure("STATE: DataLost reports lost writes, although no fault has hit a server");
+        }
+        if (reported && !onlyWrites && !cost.mayLoseAShard()) {
             throw new ScenarioFailure("STATE: DataLost was reported, although each shard has kept a copy or a volume");
         }
         return verdict.excused();

@@ -109,6 +109,10 @@ final class Cost {
         return allOnDisk ? List.of() : List.of(new Ledger.Excuse.LastMoments(Set.copyOf(addresses), from, until));
     }
 
+    boolean hasDisturbedServers() {
+        return !addresses.isEmpty();
+    }
+
     /** Returns the slots that may be lost. {@code shards} has the shard of each slot at the start of the day. */
     IntPredicate lostSlots(Map<Integer, Integer> shards) {
         boolean slotsMove =

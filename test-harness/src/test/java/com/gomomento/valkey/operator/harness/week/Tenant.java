@@ -230,6 +230,10 @@ final class Tenant implements AutoCloseable {
         source = Optional.empty();
     }
 
+    boolean hasLostOnlyWrites() {
+        return new Claims(scenario, cluster).hasLostOnlyWrites();
+    }
+
     /** Does what the condition {@code DataLost} says, word for word. */
     void acknowledgeLoss() {
         Claims claims = new Claims(scenario, cluster);

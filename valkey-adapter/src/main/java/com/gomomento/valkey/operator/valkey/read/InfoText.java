@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.observe.LoadDetails;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Fork;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Load;
 import com.gomomento.valkey.operator.core.observe.NodeReport.MemoryUse;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import com.gomomento.valkey.operator.core.volume.AppendOnlyFile;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 public final class InfoText {
 
     private static final int KIBIBYTE = 1024;
+    private static final int STREAM_ID_LENGTH = 40;
 
     private final String source;
     private final InfoLines values;
@@ -110,7 +112,27 @@ public final class InfoText {
                 fork(),
                 LoadDetails.NONE
                         .withAppendOnlyFile(appendOnlyFile())
+                        .withHistory(history())
                         .withSnapshotFailed(find("rdb_last_bgsave_status").equals(Optional.of("err"))));
+    }
+
+    /** From the sections {@code replication} and {@code stats}. A server without an earlier stream has -1 as its second offset. */
+    private Optional<ReplicationHistory> history() throws MalformedReply {
+        Optional<String> id = streamId("master_replid");
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        long next = orZero("second_repl_offset");
+        return Optional.of(new ReplicationHistory(
+                id.get(),
+                next > 0 ? streamId("master_replid2").orElse("") : "",
+                Math.max(0, next - 1),
+                next > 0 && orZero("repl_backlog_first_byte_offset") <= next,
+                orZero("sync_partial_err")));
+    }
+
+    private Optional<String> streamId(String name) {
+        return find(name).filter(id -> id.length() == STREAM_ID_LENGTH);
     }
 
     /**

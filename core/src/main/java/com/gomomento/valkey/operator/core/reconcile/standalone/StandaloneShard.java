@@ -24,6 +24,7 @@ import com.gomomento.valkey.operator.core.standalone.Lineage;
 import com.gomomento.valkey.operator.core.standalone.OneShard;
 import com.gomomento.valkey.operator.core.standalone.StandaloneServer;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class StandaloneShard implements ValkeyPort {
     private final ClusterDeclaration declaration;
     private final KnownServers known;
     private final StandaloneCommands commands;
+    private final List<StandaloneReport.Answer> lastWords = new ArrayList<>();
 
     /** Creates the view for one step. {@code valkey} must have {@link ValkeyPort#standalone}. */
     public StandaloneShard(
@@ -70,6 +72,7 @@ public final class StandaloneShard implements ValkeyPort {
      * deleted, too, but its kubelet may be stuck.
      */
     public void endSuperseded() {
+        superseded().forEach(old -> lastWords.add(old.answer()));
         if (!ChangeGate.isOpen(declaration)) {
             return;
         }
@@ -78,7 +81,12 @@ public final class StandaloneShard implements ValkeyPort {
             try (StandalonePort.Session session = port.open(target)) {
                 known.heard(target, session.look());
                 known.lineage().primary().ifPresent(primary -> observe(List.of(known.target(primary.name()))));
-                if (superseded().stream().anyMatch(server -> server.id().equals(old.id()))) {
+                Optional<StandaloneServer> still = superseded().stream()
+                        .filter(server -> server.id().equals(old.id()))
+                        .findFirst();
+                if (still.isPresent()) {
+                    // A primary that has just thawed may have answered the first look before the writes that waited.
+                    lastWords.add(still.get().answer());
                     session.shutdownNow();
                     journal.record(ActionJournal.of(
                             Journal.Level.WARN,
@@ -90,6 +98,11 @@ public final class StandaloneShard implements ValkeyPort {
                 }
             }
         }
+    }
+
+    /** Returns what the former primaries have said before {@link #endSuperseded} stopped them. */
+    public List<StandaloneReport.Answer> lastWords() {
+        return List.copyOf(lastWords);
     }
 
     /** Returns the former primaries to stop; none until the Service leads to a new one that answers, because they may have the last copy. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -32,6 +33,9 @@ public final class ApiServer {
     final Nodes nodes = new Nodes(zones);
     final Claims claims = new Claims(this);
     Predicate<String> reachesKubelet = _ -> true;
+
+    /** The log of the running container of each pod, by the pod's UID. */
+    Function<String, Optional<String>> logs = _ -> Optional.empty();
 
     /** When a request to the kubelet of each Kubernetes node last began to hang, in ms. */
     final Map<String, Long> hungRequests = new TreeMap<>();

@@ -26,6 +26,11 @@ public interface Containers {
         return true;
     }
 
+    /** Returns the log of the server at this address. */
+    default String log(String ip) {
+        return "";
+    }
+
     /** Ends the process at this address for good. Its data is lost. */
     void stop(String ip);
 }

@@ -61,6 +61,7 @@ public final class Machines {
         }
         api.listen(this::heard);
         api.reachesKubelet = up::contains;
+        api.logs = uid -> container(uid).map(container -> containers.log(container.ip()));
     }
 
     /** Adds volumes and the pods that read them, and lets operators see the Nodes. Call it before an operator starts. */

@@ -32,4 +32,20 @@ record SimKubeletPort(ApiServer api, Timeline timeline, Dice dice, ApiWeather we
             }
         });
     }
+
+    @Override
+    public void readLog(ClusterKey cluster, NodeName pod, Consumer<String> read) {
+        // Dice of its own leave the fate of all other requests as it is.
+        Dice own = new Dice(timeline.nowMillis());
+        if (weather.next(own, false) == ApiWeather.Fate.FINE) {
+            api.get(ObjectKey.pod(cluster, pod))
+                    .filter(there -> there.pod()
+                            .state()
+                            .machine()
+                            .filter(api.reachesKubelet)
+                            .isPresent())
+                    .flatMap(there -> api.logs.apply(there.uid()))
+                    .ifPresent(log -> timeline.after(2 * weather.latencyMillis(own), () -> read.accept(log)));
+        }
+    }
 }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.valkey;
 
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.ReplicaLink;
+import com.gomomento.valkey.operator.core.observe.ReplicationHistory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -45,6 +46,7 @@ final class Replication {
     private long backlogFrom;
 
     private final Deque<Entry> backlog = new ArrayDeque<>();
+    final RefusedSyncs refused = new RefusedSyncs();
 
     private State state = State.NONE;
     private String host = "";
@@ -90,6 +92,16 @@ final class Replication {
     /** Returns what stands for {@code master_replid}. */
     long history() {
         return history;
+    }
+
+    ReplicationHistory report() {
+        boolean branched = olderHistory != NO_HISTORY;
+        return new ReplicationHistory(
+                Long.toHexString(history),
+                branched ? Long.toHexString(olderHistory) : "",
+                branched ? olderUntil : 0,
+                branched && backlogFrom <= olderUntil,
+                refused.count());
     }
 
     boolean up() {
@@ -290,6 +302,10 @@ final class Replication {
         if (primary.canContinue(this)) {
             network.after(network.dice().between(1, 3), () -> finish(mine, Optional.empty()));
         } else {
+            // A server that has no place in any stream asks for a full sync, and is refused nothing.
+            if (history != NO_HISTORY && offset > 0) {
+                primary.refused.add(primary.report(), Long.toHexString(history), offset);
+            }
             network.after(network.dice().between(1, 20), () -> beginCopy(mine));
         }
         retryAt = now + TIMEOUT_MILLIS;
@@ -345,8 +361,11 @@ final class Replication {
             return;
         }
         server.standalone().ifPresent(own -> own.received(primary));
+        if (copied.isPresent() || history != theirs.history) {
+            olderHistory = copied.isPresent() ? NO_HISTORY : history;
+            olderUntil = offset;
+        }
         history = theirs.history;
-        olderHistory = NO_HISTORY;
         state = State.UP;
         heardAt = network.now();
         deliver();

@@ -64,6 +64,7 @@ final class Reports {
                 load.details()
                         .withAppendOnlyFile(server.persistence().map(Persistence::report))
                         .withModules(Optional.of(server.modules()))
+                        .withHistory(Optional.of(server.replication().report()))
                         .withUnansweredPings(unansweredPings())
                         .withPingOverdueSeconds(
                                 knowsPingPeriod && server.replication().up() ? overdueSeconds() : 0));

@@ -294,6 +294,11 @@ public final class Server extends AdministeredServer {
         return replication.offset();
     }
 
+    /** Returns its log, which has only the lines about refused partial syncs. */
+    public String log() {
+        return replication.refused.log();
+    }
+
     /** Returns the highest epoch that the server has heard of. */
     public long currentEpoch() {
         return table.currentEpoch;

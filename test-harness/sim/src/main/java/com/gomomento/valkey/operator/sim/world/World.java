@@ -307,6 +307,11 @@ final class World {
             }
 
             @Override
+            public String log(String ip) {
+                return network.at(ip).map(Server::log).orElse("");
+            }
+
+            @Override
             public void stop(String ip) {
                 network.at(ip).ifPresent(server -> {
                     roster.find(server.id()).ifPresent(invariants::ending);

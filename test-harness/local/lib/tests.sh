@@ -73,9 +73,15 @@ command_test() {
 # and all scenarios. They run beside the scenarios instead, which wait for much of their time.
 run_main() {
     start_lane quick run_part quick others
-    start_lane shell run_parts images shell tools
+    start_lane shell run_beside_the_build
     await_lanes
     when_compiled run_scenarios_and_worlds
+}
+
+# run_beside_the_build: the build takes longest, and it leaves a core idle while it works on its last module.
+run_beside_the_build() {
+    run_part images
+    at_low_priority run_parts shell tools
 }
 
 run_scenarios_and_worlds() {

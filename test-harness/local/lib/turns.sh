@@ -52,7 +52,7 @@ run_turn() {
 # choose_night [--seed S]: the weeks from 999000000 on are those of the production guides, so a fresh seed is lower.
 choose_night() {
     if [ $# -gt 0 ]; then
-        [ $# = 2 ] && [ "$1" = --seed ] || die "test nightly: no '$*'; there is --seed S"
+        [[ $# = 2 && $1 = --seed ]] || die "test nightly: no '$*'; there is --seed S"
         [[ "$2" =~ ^[0-9]{1,9}$ ]] || die "test nightly: '--seed' takes a whole number, not '$2'"
     fi
     VALKEY_OPERATOR_TEST_SEED=${2:-$(shuf -i 1000000-998999999 -n 1)}

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CourseTest {
@@ -42,6 +43,7 @@ class CourseTest {
 
     /** Two operators remember different deaths, and both told of them for as long as they were to be told of. */
     @Test
+    @Tag("long")
     void twoOperatorsDoNotFightOverTheWordsOfAStatus() {
         Course.Result result = Course.run(Scenarios.draw(SEED_OF_MANY_DEATHS), false);
         long writes = result.counters().getOrDefault("write UPDATE CLUSTER", 0L);
@@ -49,6 +51,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("long")
     void theSameSeedGivesTheSameHistoryWhetherItIsKeptOrNot() {
         String first = Course.run(Scenarios.draw(BUSY_SEED), false).trace().hash();
         assertThat(Course.run(Scenarios.draw(BUSY_SEED), true).trace().hash()).isEqualTo(first);
@@ -57,6 +60,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("long")
     void theSameSeedGivesTheSameHistoryInAnotherProcess() throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -20,11 +20,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster loses all its pods and volumes before its first backup. It is refilled from the backups of the data that it continues. */
+@Tag("long")
 class InheritedBackupsTest {
 
     private static final ClusterKey KEY = new ClusterKey("shop", "cache");

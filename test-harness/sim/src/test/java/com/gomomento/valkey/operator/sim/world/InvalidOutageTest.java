@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,7 @@ class InvalidOutageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void theShardsComeBackFromTheirVolumesWithTheStoredSpec(boolean standalone) {
         ClusterKey key = new ClusterKey("shop", "jobs");
         Scenario.ClusterPlan plan = new Scenario.ClusterPlan(

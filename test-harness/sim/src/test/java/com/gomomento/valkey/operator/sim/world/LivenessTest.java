@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** L4, L5 and L6: what the end of all faults, to which every seed comes, does not show. Times are virtual. */
@@ -100,6 +101,7 @@ class LivenessTest {
 
     /** Most data lies in a few slots of one shard. The operator is restarted while they move. */
     @Test
+    @Tag("long")
     void shardsOfUnevenKeysEndUpEvenOutAndIn() {
         world.network().weighKeys(50_000);
         Server rich = shard(0).stream()

@@ -9,20 +9,20 @@ import org.junit.jupiter.api.Test;
 
 /** Worlds in which all features meet. A failure names its seed; {@code ./dev sim --worlds mixed --seed S --trace} shows its history. */
 class MixedSeedsTest {
-    /** The seeds up to this one run in the short part of the tests. */
-    private static final int LAST_OF_SHORT = 5;
+    private static final int FIRST = 5;
 
     private static final int OTHERS = 120;
 
     @Test
+    @Tag("long")
     void noneOfTheFirstSeedsFails() {
-        assertThat(failures(LongStream.rangeClosed(1, LAST_OF_SHORT))).isEmpty();
+        assertThat(failures(LongStream.rangeClosed(1, FIRST))).isEmpty();
     }
 
     @Test
     @Tag("long")
     void noneOfTheOtherSeedsFails() {
-        assertThat(Themes.run(OTHERS, seed -> Scenarios.drawMixed(seed + LAST_OF_SHORT)))
+        assertThat(Themes.run(OTHERS, seed -> Scenarios.drawMixed(seed + FIRST)))
                 .containsAll(Scenarios.OF_MIXED_WORLDS.stream()
                         .map(Sometimes::struck)
                         .toList())

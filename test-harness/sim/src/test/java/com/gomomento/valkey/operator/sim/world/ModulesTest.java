@@ -25,9 +25,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Users add, misname and drop a module, while servers and the operator crash. */
+@Tag("long")
 class ModulesTest {
 
     private static final Duration A_WHILE = Duration.ofSeconds(60);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,6 +50,7 @@ class RestoresTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    @Tag("long")
     void aClusterWhoseObjectsAreRestoredInAnyOrderHasItsDataOrSaysThatItIsLost(int variant) {
         World world = world(variant);
         Restores restores = world.api().installRestores();

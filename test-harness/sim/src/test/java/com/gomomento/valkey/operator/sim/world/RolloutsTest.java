@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** S32: four clusters share a ValkeyConfig, which gets a module that does not exist. The last one is that of staging. */
+@Tag("long")
 class RolloutsTest {
 
     private static final String VERSION = "9.1.2";

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code sharded} unless the name of the test says otherwise. */
 class SeedsTest {
 
-    /** The seeds up to this one run in the short part of the tests, too. */
-    private static final long LAST_OF_SHORT = 34;
+    /** The seeds up to this one run in the short part of the tests. */
+    private static final long LAST_OF_SHORT = 3;
 
     /** Beside the tests on real parts, a third of the random seeds and of the probes run.  */
     private static final boolean SAMPLE = "sample".equals(System.getProperty("sim.extent"));
@@ -60,6 +60,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("long")
     void noneOfTheFirstStandaloneAndExternalSeedsFails() {
         assertThat(failures(LongStream.rangeClosed(1, 15), Scenarios::drawStandalone))
                 .isEmpty();
@@ -78,6 +79,7 @@ class SeedsTest {
 
     /** In 10 and 16, an operator opened a server to clients during a restore, because the server had outlived its pod. 5 broke S4. */
     @Test
+    @Tag("long")
     void noneOfTheFirstSeedsWithBackupsFails() {
         assertThat(failures(LongStream.of(1, 5, 10, 16), Scenarios::drawBackups))
                 .isEmpty();
@@ -93,6 +95,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("long")
     void noneOfTheFirstSeedsWithVolumesFails() {
         assertThat(failures(LongStream.rangeClosed(1, 4), Scenarios::drawVolumes))
                 .isEmpty();
@@ -106,6 +109,7 @@ class SeedsTest {
     }
 
     @Test
+    @Tag("long")
     void noneOfTheFirstSeedsWithRolloutsFails() {
         assertThat(failures(LongStream.rangeClosed(1, 4), Scenarios::drawRollouts))
                 .isEmpty();

@@ -99,6 +99,12 @@ class TiersTest {
     }
 
     @Test
+    void noneOfTheFirstWorldsFails() {
+        assertThat(SeedsTest.failures(LongStream.rangeClosed(1, 10), Scenarios::drawInAnyTier))
+                .isEmpty();
+    }
+
+    @Test
     @Tag("long")
     void mostWorldsHaveOneOrTwoFaultsInAChangeAndNoneFails() {
         List<Course.Result> results = LongStream.rangeClosed(1, WORLDS)

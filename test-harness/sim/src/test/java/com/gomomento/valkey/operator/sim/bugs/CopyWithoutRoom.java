@@ -1,14 +1,24 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
+import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Map;
 import java.util.Optional;
 
 /** A new replica copies its primary at once, whatever memory the primary has. The kernel ends a full one that clients write to. */
 final class CopyWithoutRoom implements Rule.Repair {
+
+    /** SafeCopiesRule would make the primary put the copy off, so this operator lacks that rule, too. */
+    static Planning planning() {
+        Rule.Repair nothing = (_, _) -> {};
+        return HistoricalBug.with(Map.of(FollowRule.class, new CopyWithoutRoom(), SafeCopiesRule.class, nothing));
+    }
 
     @Override
     public void apply(Situation situation, Draft draft) {

@@ -26,7 +26,6 @@ import com.gomomento.valkey.operator.core.plan.slots.RebalanceRule;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
-import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -132,8 +131,8 @@ public record HistoricalBug(
                         "ScaleInByOneView",
                         "S4",
                         unguarded(with(Map.of(RetireRule.class, new ScaleInByOneView()))),
-                        Histories.drawn(),
-                        920),
+                        Histories.newcomersBeforeAScaleIn(),
+                        1),
                 bug(
                         "DrainIntoOneSurvivor",
                         "S18",
@@ -146,7 +145,7 @@ public record HistoricalBug(
                         unguarded(with(Map.of(RollRule.class, new DestroyFirst()))),
                         Histories.journey("roll"),
                         1),
-                bug("AllShardsAtOnce", "S12", guarded(AllShardsAtOnce.planning()), Histories.drawn(), 24),
+                bug("AllShardsAtOnce", "S12", guarded(AllShardsAtOnce.planning()), Histories.rollOfFourShards(), 4),
                 bug("RollWhileSlotsMove", "S13", guarded(RollWhileSlotsMove.planning()), Histories.rollAndScale(), 12),
                 bug("DefaultsForTheUnusable", "S16", guarded(new DefaultsForTheUnusable()), Histories.drawn(), 1));
     }
@@ -169,7 +168,7 @@ public record HistoricalBug(
                         "PortBeforeNames",
                         "S25",
                         guarded(with(Map.of(AnnounceRule.class, new PortBeforeNames()))),
-                        Scenarios::drawExternal,
+                        Histories.journey("bootstrap"),
                         1));
     }
 
@@ -195,12 +194,7 @@ public record HistoricalBug(
                         Histories.drawn(),
                         7),
                 bug("ReadyGate", "L1", guarded(new ReadyGate()), Histories.journey("replace"), 1),
-                bug(
-                        "CopyWithoutRoom",
-                        "S20",
-                        guarded(with(Map.of(FollowRule.class, new CopyWithoutRoom()))),
-                        Histories.drawnWithMemory(),
-                        1500),
+                bug("CopyWithoutRoom", "S20", guarded(CopyWithoutRoom.planning()), Histories.replicaOfAFullServer(), 1),
                 bug(
                         "LastReconciledAt",
                         "L2",

@@ -1,8 +1,12 @@
 package com.gomomento.valkey.operator.sim.bugs;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
+import com.gomomento.valkey.operator.sim.valkey.Workload;
 import com.gomomento.valkey.operator.sim.world.Happening;
 import com.gomomento.valkey.operator.sim.world.Journeys;
+import com.gomomento.valkey.operator.sim.world.MemoryPlan;
 import com.gomomento.valkey.operator.sim.world.Probe;
 import com.gomomento.valkey.operator.sim.world.Scenario;
 import com.gomomento.valkey.operator.sim.world.Scenarios;
@@ -24,9 +28,47 @@ final class Histories {
         return Scenarios::draw;
     }
 
-    /** Any world of the simulator, some of them with full servers. */
-    static LongFunction<Scenario> drawnWithMemory() {
-        return Scenarios::drawWithMemory;
+    /** Four shards without replicas get another configuration. */
+    static LongFunction<Scenario> rollOfFourShards() {
+        return seed -> world(seed, 4, 0, new Happening(STANDS_MILLIS, Happening.Kind.WISH_TEMPLATE, 1));
+    }
+
+    /** A full server that takes many writes gets a replica, and Kubernetes can't give it more memory for the copy. */
+    static LongFunction<Scenario> replicaOfAFullServer() {
+        return seed -> world(seed, 1, 0, new Happening(STANDS_MILLIS, Happening.Kind.WISH_REPLICAS, saltFor(1, 3)))
+                .with(new MemoryPlan(new Workload(175L << 20, 40_000, 100), false, Resizing.UNKNOWN));
+    }
+
+    /** New replicas start while the operator is down, and shards are to leave. The new servers know of no slots when it is back. */
+    static LongFunction<Scenario> newcomersBeforeAScaleIn() {
+        return seed -> world(
+                seed,
+                3,
+                1,
+                new Happening(STANDS_MILLIS, Happening.Kind.WISH_REPLICAS, saltFor(2, 3)),
+                new Happening(STANDS_MILLIS + 300, Happening.Kind.CRASH_OPERATOR, seed),
+                new Happening(STANDS_MILLIS + 400, Happening.Kind.WISH_SHARDS, saltFor(0, 5)));
+    }
+
+    /** Returns a salt with which the user of a single cluster takes this one of so many choices. */
+    private static long saltFor(int choice, int choices) {
+        for (long salt = 1; ; salt++) {
+            Dice dice = new Dice(salt);
+            dice.below(1);
+            if (dice.below(choices) == choice) {
+                return salt;
+            }
+        }
+    }
+
+    private static Scenario world(long seed, int shards, int replicas, Happening... happenings) {
+        return new Scenario(
+                seed,
+                1,
+                3,
+                List.of(new Scenario.ClusterPlan(CACHE, "9.1.2", shards, replicas)),
+                List.of(happenings),
+                2 * STANDS_MILLIS);
     }
 
     /** One great change, with all chance anew for each seed. */

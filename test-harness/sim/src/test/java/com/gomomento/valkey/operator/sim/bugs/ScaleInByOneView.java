@@ -13,7 +13,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 
 /**
- * A shard that is to leave is taken for drained as soon as one node, whichever is asked first, gives its members no slots. That
+ * A shard that is to leave is taken for drained as soon as any one node gives its members no slots. That
  * node may be new, cut off, or late.
  */
 final class ScaleInByOneView implements Rule.Repair {
@@ -26,7 +26,12 @@ final class ScaleInByOneView implements Rule.Repair {
         if (situation.live().isEmpty() || !situation.formed()) {
             return;
         }
-        Beliefs topology = situation.live().getFirst().answer().orElseThrow().view();
+        situation
+                .live()
+                .forEach(witness -> retire(witness.answer().orElseThrow().view(), situation, draft));
+    }
+
+    private static void retire(Beliefs topology, Situation situation, Draft draft) {
         for (Shard shard : situation.shards().values()) {
             List<Member> standing = shard.standing();
             boolean drained = standing.stream()

@@ -180,7 +180,8 @@ record Phases(
             return executed;
         }
         Supplier<ActionResult> write = () -> publish(cluster.declaration(), cluster.published(), plan);
-        return undone.pace(plan.status(), step.context(), write).isPresent()
+        return undone.paceStatus(plan.status(), cluster.published(), step.context(), write)
+                        .isPresent()
                 ? executed
                 : new Outcome(executed.ledger(), Collections.min(List.of(executed.requeueAfter(), TURN_POLL)), false);
     }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.ApplyAclFile;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.ApplyDisruptionBudget;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.Ledger;
+import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -74,6 +76,21 @@ class UndoneWritesTest extends StepFixture {
         ReconcileLoop loop = loop(only());
         steps(loop, 3, NOW);
         assertThat(loop.step(KEY, Ledger.EMPTY, () -> NOW).requeueAfter()).isEqualTo(Duration.ofMillis(500));
+    }
+
+    /** During a rolling update, no two statuses have the same words. Two operators still overwrote each other six times a second. */
+    @Test
+    void aStatusOverAnotherOperatorsWaitsWhateverItsWordsAre() {
+        AtomicInteger pods = new AtomicInteger();
+        ReconcileLoop loop = loop((declaration, resolution, observation, before, ledger, now) -> {
+            Plan plan = only().plan(declaration, resolution, observation, before, ledger, now);
+            ClusterStatus status = plan.status().withMessage(pods.incrementAndGet() + " pods done");
+            return new Plan(List.of(), status, plan.requeueAfter(), plan.reasons(), List.of(), plan.ledger());
+        });
+
+        steps(loop, 30, NOW);
+
+        assertThat(published).hasSize(3);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
@@ -44,7 +45,14 @@ public final class UndoneWrites {
         }
     }
 
+    /** The message of the status that this operator has last written to a cluster. */
+    private record Told(String message, Instant at) {}
+
+    /** Stands for every status that replaces somebody else's. */
+    private static final Object OVERWRITING = new Object();
+
     private final Map<Write, Series> series = new HashMap<>();
+    private final Map<ClusterKey, Told> told = new HashMap<>();
 
     /** Returns what is the same when an action is repeated. Empty if it never waits, because data or a new pod may depend on it. */
     static Optional<Object> contentOf(Action action, KubernetesView view) {
@@ -85,6 +93,30 @@ public final class UndoneWrites {
         ActionResult result = write.get();
         note(content, result, context);
         return Optional.of(result);
+    }
+
+    /**
+     * Like {@link #pace}, for a cluster's status. Two operators that disagree during a change have other counts and names in each
+     * status, so no write would repeat an earlier one. Therefore all writes over somebody else's status count as the same.
+     */
+    public Optional<ActionResult> paceStatus(
+            ClusterStatus status, Optional<ClusterStatus> published, Context context, Supplier<ActionResult> write) {
+        Optional<ActionResult> result = pace(isOwn(published, context) ? status : OVERWRITING, context, write);
+        if (result.orElse(null) instanceof ActionResult.Applied) {
+            remember(status, context);
+        }
+        return result;
+    }
+
+    private synchronized boolean isOwn(Optional<ClusterStatus> published, Context context) {
+        Told last = told.get(context.key());
+        return last != null && published.map(ClusterStatus::message).equals(Optional.of(last.message()));
+    }
+
+    private synchronized void remember(ClusterStatus status, Context context) {
+        Instant now = context.now();
+        told.values().removeIf(last -> Duration.between(last.at(), now).abs().compareTo(LASTING) > 0);
+        told.put(context.key(), new Told(status.message(), now));
     }
 
     /** True if a write that is needed has to wait. The first such call begins its pause. */

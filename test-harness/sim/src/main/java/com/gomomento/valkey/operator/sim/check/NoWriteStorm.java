@@ -11,8 +11,8 @@ import java.util.Map;
 /** S35: operators that disagree do not overwrite each other as fast as they can. */
 public final class NoWriteStorm extends Invariant {
 
-    private static final long WINDOW_MILLIS = 10_000;
-    private static final int MOST_WRITES = 200;
+    private static final long WINDOW_MILLIS = 20_000;
+    private static final int MOST_WRITES = 120;
 
     /** The times of the recent writes of each object, the oldest first. */
     private final Map<ObjectKey, Deque<Long>> writes = new HashMap<>();

@@ -267,12 +267,12 @@ class InvariantsTest {
     @Test
     void aStormOfWritesIsNoticed() {
         Runnable write = () -> world.invariants().wrote(Verb.UPDATE, cluster(), cluster());
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 120; i++) {
             write.run();
         }
         noticed("S35", write::run);
 
-        world.timeline().passUntil(world.timeline().nowMillis() + 10_001);
+        world.timeline().passUntil(world.timeline().nowMillis() + 20_001);
         assertThatCode(write::run).doesNotThrowAnyException();
     }
 

@@ -120,14 +120,22 @@ class LiveCopyTest {
     }
 
     @Test
-    void aReplicaThatHasMissedAFailoverDoesNotOutrankTheVolumeOfItsPrimary() {
+    void aStartFromAReplicaThatHasMissedAFailoverIsReportedAndLeavesItsPrimarysVolumeInDoubt() {
         world.note(primary, VolumeNotes.Standing.SUPERSEDED);
         world.kill(List.of(primary, first, second));
         world.reread(first, files -> files.writtenAt = Scene.NOW.minusSeconds(60));
         world.read(second.succeeds(primary, 21), Reading.State.BLANK);
         world.change(second, volume -> volume.notes.remove(VolumeNotes.COMPLETE));
 
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        Plan plan = world.step();
+
+        assertThat(plan.status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(first));
+        assertThat(world.volume(primary).annotations())
+                .containsEntry(
+                        "valkey.gomomento.com/doubt",
+                        "primary " + Scene.NOW.minusSeconds(60).getEpochSecond());
+        assertThat(VolumeNotes.has(world.volume(primary), "valkey.gomomento.com/clean-end"))
+                .isFalse();
     }
 
     @Test

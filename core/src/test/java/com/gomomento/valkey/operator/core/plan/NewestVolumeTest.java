@@ -234,26 +234,12 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 0, true", "9, -1, false", "1, 1, false"})
-    void aSupersededVolumeStartsOnlyIfItsServerWasElectedUnseenAndNothingWasWrittenSince(
-            long epoch, int writtenAfterSeconds, boolean starts) {
+    @CsvSource({"9, -1, true", "9, 0, true", "1, -1, false", "1, 1, false"})
+    void theVolumeOfASuccessorThatNobodySawStaysDoubtful(long epoch, int writtenAfterSeconds, boolean reportedAtOnce) {
         world.kill(List.of(primary, replica));
         world.reread(replica, files -> {
             files.stoodAt(Role.PRIMARY, epoch, primary.slots);
             files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
-        });
-        world.note(replica, VolumeNotes.Standing.SUPERSEDED);
-
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"9, true", "1, false"})
-    void theVolumeOfASuccessorThatNobodySawStaysDoubtfulIfTheOldPrimaryWroteLater(long epoch, boolean reportedAtOnce) {
-        world.kill(List.of(primary, replica));
-        world.reread(replica, files -> {
-            files.stoodAt(Role.PRIMARY, epoch, primary.slots);
-            files.writtenAt = Scene.NOW.minusSeconds(1);
         });
         world.note(replica, VolumeNotes.Standing.SUPERSEDED);
 
@@ -268,9 +254,9 @@ class NewestVolumeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"REPLICA, 1, true", "REPLICA, 0, false", "PRIMARY, 1, false"})
-    void aReplicaThatWasElectedUnseenAndWroteLastStartsDespiteTheRaisedEpochOfItsPrimary(
-            Role noted, int writtenAfterSeconds, boolean starts) {
+    @CsvSource({"REPLICA, 1, true", "REPLICA, 0, true", "PRIMARY, 1, false", "PRIMARY, 2, true"})
+    void theRaisedEpochOfAnOldPrimaryDoesNotClearTheVolumeOfItsSuccessor(
+            Role noted, int writtenAfterSeconds, boolean doubtful) {
         world.kill(List.of(primary, replica));
         world.note(replica, noted, primary.epoch, primary.slots);
         world.reread(primary, files -> files.stoodAt(Role.PRIMARY, 13, primary.slots));
@@ -279,8 +265,9 @@ class NewestVolumeTest {
             files.writtenAt = Scene.NOW.plusSeconds(writtenAfterSeconds);
         });
 
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
-        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(starts ? replica : primary));
+        assertThat(startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
+                .isEqualTo(!doubtful);
     }
 
     @Test

@@ -258,6 +258,15 @@ class RejoinTest {
     }
 
     @Test
+    void aServerThatStillRefusesWritesGivesWayToAReplicaThatTurnsUp() {
+        SceneNode started = world.pods.load(memberOnVolume());
+        started.tells.put("min-replicas-to-write", "1");
+        revive(replica);
+
+        assertRemoved(started, "its shard does not need it");
+    }
+
+    @Test
     void aServerThatMayHaveTakenWritesGivesNoWayToAReplicaThatTurnsUp() {
         SceneNode started = world.pods.load(memberOnVolume());
         revive(replica);

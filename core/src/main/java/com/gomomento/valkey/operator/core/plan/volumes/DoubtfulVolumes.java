@@ -119,7 +119,7 @@ final class DoubtfulVolumes {
     static void noteStart(CandidateVolume best, Outage outage, Situation situation, Draft draft) {
         Instant lastWrite = best.reading().orElseThrow().writtenAt();
         List<CandidateVolume> startLater = StrayVolumes.secondPrimaries(outage);
-        draft.volumes().note(best.volume(), Doubt.ANNOTATION, "");
+
         for (CandidateVolume other : outage.own()) {
             boolean settled =
                     other.reading().isEmpty() && other.isSuperseded() && !Doubt.isOpen(other.volume(), situation);

@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
 import com.gomomento.valkey.operator.core.plan.situation.MisplacedPrimaries;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -90,8 +91,9 @@ final class LiveCopies {
     }
 
     /**
-     * True if a dead primary's replica turns up after a server has loaded a volume of that primary's time. In a sharded cluster, clients can
-     * write to such a server from just before it joins, which another operator may allow at any moment.
+     * True if a dead primary's replica turns up after a sharded server on a volume of that primary's time was opened for writes. The server
+     * loads with {@code min-replicas-to-write 1}. An operator takes that back, and lets the server join in its next step. Clients that know
+     * its address can write in between, and the replica would lack those writes.
      */
     private static boolean comesTooLate(Member replica, Shard shard, Situation situation) {
         if (situation.spec().isStandalone() || deadPrimaryOf(replica, situation).isEmpty() || !replica.live()) {
@@ -99,7 +101,11 @@ final class LiveCopies {
         }
         long epoch = VolumeNotesRule.position(replica, false).epoch();
         return shard.members().stream()
-                .filter(member -> Outage.isStarting(member, situation) && member.report() instanceof Reachable)
+                .filter(member -> Outage.isStarting(member, situation)
+                        && member.report() instanceof Reachable server
+                        && server.directives()
+                                .getOrDefault(LoadDirectives.MIN_REPLICAS, "0")
+                                .equals("0"))
                 .flatMap(member -> situation.cluster().volumes().of(member).stream())
                 .filter(volume -> VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED)
                 .flatMap(volume -> VolumeNotes.position(volume).stream())

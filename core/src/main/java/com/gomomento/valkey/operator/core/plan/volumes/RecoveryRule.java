@@ -159,10 +159,6 @@ public final class RecoveryRule implements Rule.Repair {
         }
         // The note may be from before an election, and another power cut may leave nodes.conf unreadable.
         draft.volumes().note(best.volume(), VolumeNotes.POSITION, VolumeNotes.text(nodes.position()));
-        // The new position note no longer shows that the server was promoted unseen.
-        if (UnseenPromotions.wasPromotedUnseen(best)) {
-            draft.volumes().note(best.volume(), VolumeNotes.STANDING, VolumeNotes.Standing.HEIR.name());
-        }
     }
 
     /** True unless the volume is that of the shard's last primary. */

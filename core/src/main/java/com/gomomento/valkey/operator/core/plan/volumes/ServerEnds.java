@@ -41,6 +41,11 @@ final class ServerEnds {
         Optional<Member> member = lastMember(volume, situation);
         boolean lost = member.map(Member::lost).orElse(true);
         boolean led = hasLed(volume, situation);
+        if (member.filter(next -> Outage.isStarting(next, situation)).isPresent()) {
+            // The end was that of an earlier server, and this one may take writes before it counts as live.
+            notes.put(Doubt.CLEAN, "");
+            return;
+        }
         if (!Doubt.isOpen(volume, situation) || !(lost || (led && member.get().silent()))) {
             return;
         }

@@ -17,16 +17,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the volume of a replica that was promoted unseen. By its notes it would rank below the old primary's volume. There are two cases:
+ * Ranks volumes whose {@code nodes.conf} a power cut has left unreadable. It may empty every such file, so an unreadable one alone proves
+ * nothing. By its notes, such a volume can rank too low in two cases:
  *
  * <ol>
- *   <li>A power cut has left its {@code nodes.conf} unreadable. It may empty every such file, so an unreadable one alone proves nothing.
- *   <li>The replica was elected and has ended behind a network partition. The operator has seen only the old primary, and has raised its epoch or noted
- *       the volume as superseded.
+ *   <li>Its server was a replica, and was promoted just before the power cut.
+ *   <li>Its server was the primary, and had just raised its epoch, which the file of its own replica has already.
  * </ol>
- *
- * <p>It also finds the superseded volume of a primary, if the only other choice is that of its own replica. And it finds a primary's volume
- * without {@code nodes.conf}, whose note has a lower epoch than the file of its own replica.
  */
 final class UnseenPromotions {
 
@@ -45,10 +42,7 @@ final class UnseenPromotions {
         }
         return candidates.stream()
                 .filter(other -> other.isComplete() && !skipped.has(other.volume()))
-                .filter(other -> hasOutvoted(other, best)
-                        || hasLed(other, best)
-                        || hasLedUnderANewEpoch(other, best, candidates)
-                        || seemsPromoted(other, best, situation))
+                .filter(other -> hasLedUnderANewEpoch(other, best, candidates) || seemsPromoted(other, best, situation))
                 .max(Comparator.comparing(UnseenPromotions::writtenAt))
                 .orElse(best);
     }
@@ -69,27 +63,6 @@ final class UnseenPromotions {
     /** True if the operator has known a replica's volume only as that of a primary. */
     private static boolean wasDemotedUnseen(CandidateVolume candidate) {
         return !candidate.led() && isNotedAs(Role.PRIMARY, candidate);
-    }
-
-    /** True if {@code other} won an election against {@code best}. A superseded volume with a lower epoch did not: its partition was given up. */
-    private static boolean hasOutvoted(CandidateVolume other, CandidateVolume best) {
-        if (!other.led() || !best.isOfPrimary() || !other.slots().equals(best.slots())) {
-            return false;
-        }
-        return other.isSuperseded()
-                ? other.epoch() > best.epoch() && !writtenAt(best).isAfter(writtenAt(other))
-                : wasPromotedUnseen(other) && writtenAt(other).isAfter(writtenAt(best));
-    }
-
-    /** True if {@code other} is superseded, and was the primary of {@code best}. That replica was silent during the failover, and so got no note. */
-    private static boolean hasLed(CandidateVolume other, CandidateVolume best) {
-        return other.isSuperseded()
-                && other.led()
-                && !best.led()
-                && best.nodes().isPresent()
-                && other.slots().equals(best.slots())
-                && other.epoch() >= best.epoch()
-                && writtenAt(other).isAfter(writtenAt(best));
     }
 
     /**
@@ -116,13 +89,6 @@ final class UnseenPromotions {
                 : third.isComplete()
                         && third.nodes().isEmpty()
                         && writtenAt(third).isAfter(writtenAt(primary));
-    }
-
-    /** True if the operator has known a primary's volume only as that of a replica. */
-    static boolean wasPromotedUnseen(CandidateVolume candidate) {
-        return candidate.isOfPrimary()
-                && (VolumeNotes.standing(candidate.volume()) == VolumeNotes.Standing.HEIR
-                        || isNotedAs(Role.REPLICA, candidate));
     }
 
     private static boolean isNotedAs(Role role, CandidateVolume candidate) {

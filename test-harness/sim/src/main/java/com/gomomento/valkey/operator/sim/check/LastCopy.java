@@ -1,8 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
-import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
-import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
@@ -31,12 +29,12 @@ public final class LastCopy extends Invariant {
 
     private final Map<String, TreeMap<Long, Kept>> byCluster = new TreeMap<>();
     private final Map<String, Long> lastDeathMillis = new TreeMap<>();
-    private final Map<NodeId, Long> lastAwayMillis = new TreeMap<>();
 
     /** UIDs of the pods that an operator deleted while their Kubernetes node was cut off. */
     private final Set<String> givenUp = new HashSet<>();
 
     private Predicate<Roster.Instance> isBehindAVolume = _ -> false;
+    private Predicate<Roster.Instance> hasVolumes = _ -> false;
 
     /** Two versions of one key: the newest that was acknowledged to a client, and the newest that must survive. */
     private record Kept(long acknowledged, long safe) {}
@@ -46,9 +44,10 @@ public final class LastCopy extends Invariant {
         super("S3 Last copy", truth);
     }
 
-    /** Leaves to S29 the replicas that are behind a volume. */
+    /** Leaves to S29 the replicas that are behind a volume, and to S36 the clusters with volumes after more than one fault. */
     public void allowFor(SyncedWrites volumes) {
         isBehindAVolume = volumes::isBehindAVolume;
+        hasVolumes = volumes::hasVolumes;
     }
 
     /** A client got the acknowledgement that a key was written. */
@@ -70,10 +69,9 @@ public final class LastCopy extends Invariant {
                         truth().cluster(uid).map(RestoredOnce::isUnderWay).orElse(true));
         byCluster.forEach((uid, keys) -> {
             List<Roster.Instance> processes = truth().roster().existing(uid);
-            processes.stream()
-                    .filter(truth()::isIsolated)
-                    .forEach(away -> lastAwayMillis.put(
-                            away.server().id(), truth().timeline().nowMillis()));
+            if (truth().tier() != Tier.ONE && processes.stream().anyMatch(hasVolumes)) {
+                keys.clear();
+            }
             keys.replaceAll((name, kept) -> newestOwner(processes, (int) (name >>> 32))
                     .map(owner -> after(kept, name, owner, processes))
                     .orElse(kept));
@@ -96,17 +94,8 @@ public final class LastCopy extends Invariant {
         boolean outOfReach = has < kept.safe()
                 && processes.stream()
                         .filter(process -> process.server().keys().getOrDefault(name, 0L) >= kept.safe())
-                        .noneMatch(process -> truth().network().reaches(owner.server(), process.server())
-                                && !isBackTooLate(process, owner));
+                        .noneMatch(process -> truth().network().reaches(owner.server(), process.server()));
         return outOfReach ? new Kept(kept.acknowledged(), has) : kept;
-    }
-
-    /** True if a process was cut off until a moment ago, and the owner has started from a volume. No operator can have stopped that start. */
-    private boolean isBackTooLate(Roster.Instance process, Roster.Instance owner) {
-        return lastAwayMillis.getOrDefault(process.server().id(), Long.MIN_VALUE)
-                        > truth().timeline().nowMillis() - UNSEEN_MILLIS
-                && process.server().report().self().primary().isPresent()
-                && owner.server().report().view().knows(Start.PLACEHOLDER);
     }
 
     /** True if a primary is cut off with its Kubernetes node, and a replica outside may take over without the writes of the cut. */

@@ -36,6 +36,10 @@ public final class NoSilentLoss extends Invariant {
         final String cluster;
         final String claim;
         boolean deletedByOperator;
+
+        /** The version of each key that the other primaries had when an operator deleted the claim. */
+        final Map<Long, Long> servedThen = new HashMap<>();
+
         boolean keptByOperator;
         boolean skippedByUser;
 
@@ -73,14 +77,29 @@ public final class NoSilentLoss extends Invariant {
 
     @Override
     public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
-        if (verb == WriteListener.Verb.DELETE && before.key().kind() == Kind.CLAIM) {
-            fate(before).ifPresent(fate -> fate.deletedByOperator |= !before.terminating());
+        if (verb == WriteListener.Verb.DELETE && before.key().kind() == Kind.CLAIM && !before.terminating()) {
+            fate(before).ifPresent(fate -> noteDeletion(fate, before));
         } else if (after.key().kind() == Kind.CLAIM
                 && VolumeNotes.Standing.SKIPPED
                         .name()
                         .equals(after.claim().annotations().get(VolumeNotes.STANDING))) {
             fate(after).ifPresent(fate -> fate.keptByOperator = true);
         }
+    }
+
+    private void noteDeletion(Fate fate, Stored claim) {
+        fate.deletedByOperator = true;
+        truth().roster().existing(claim.claim().annotations().getOrDefault(VolumeNotes.CLUSTER, "")).stream()
+                .filter(owner -> !owner.disk().equals(volumes.disk(claim)) && truth().podStays(owner))
+                .forEach(owner -> fate.servedThen.putAll(served(owner.server())));
+    }
+
+    private static Map<Long, Long> served(Server owner) {
+        Map<Long, Long> keys = new TreeMap<>(owner.keys());
+        keys.keySet()
+                .removeIf(key -> !owner.ownSlots().contains((int) (key >>> 32))
+                        && !owner.importing().contains((int) (key >>> 32)));
+        return keys;
     }
 
     private Optional<Fate> fate(Stored claim) {
@@ -138,7 +157,9 @@ public final class NoSilentLoss extends Invariant {
             Map<Write, List<Fate>> holders = new LinkedHashMap<>();
             fates.forEach((disk, fate) -> {
                 if (fate.cluster.equals(name)) {
-                    List<Write> onDisk = onDisk(disk, lost);
+                    List<Write> onDisk = new ArrayList<>(onDisk(disk, lost));
+                    // The cluster still had these when the claim went, and has lost them to a later fault.
+                    fate.servedThen.forEach((key, version) -> onDisk.removeAll(path(key, version, lost)));
                     onDisk.forEach(write -> holders.computeIfAbsent(write, _ -> new ArrayList<>())
                             .add(fate));
                     checkNoFalseAlarm(fate, disk, lost);
@@ -151,11 +172,8 @@ public final class NoSilentLoss extends Invariant {
     private Map<Long, Write> lost(Stored cluster) {
         Map<Long, Write> lost = new TreeMap<>(writes.getOrDefault(cluster.key().name(), Map.of()));
         for (Roster.Instance owner : truth().roster().existing(cluster.uid())) {
-            owner.server().keys().forEach((key, version) -> {
-                if (owner.server().ownSlots().contains((int) (key >>> 32))) {
-                    path(key, version, lost).forEach(write -> lost.remove(write.version()));
-                }
-            });
+            served(owner.server())
+                    .forEach((key, version) -> path(key, version, lost).forEach(write -> lost.remove(write.version())));
         }
         return lost;
     }

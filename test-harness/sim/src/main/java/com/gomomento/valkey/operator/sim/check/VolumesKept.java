@@ -8,7 +8,7 @@ import com.gomomento.valkey.operator.sim.valkey.Disk;
 import java.util.List;
 import java.util.Optional;
 
-/** S30: an operator deletes no volume that has the only copy of one of the {@link SyncedWrites}, and none that it has skipped. */
+/** S30: an operator deletes no volume that it has skipped, and none with a key that a primary serves and no other volume has. */
 public final class VolumesKept extends Invariant {
 
     private final SyncedWrites synced;
@@ -30,20 +30,27 @@ public final class VolumesKept extends Invariant {
                         .equals(before.claim().annotations().get(VolumeNotes.STANDING)),
                 "an operator deletes " + before.key() + ", which it has skipped");
         Optional<Disk> deleted = synced.disk(before);
-        synced.updateWith(before);
+        if (deleted.isEmpty() || !synced.wantsVolumes(before.claim().cluster())) {
+            return;
+        }
         List<Disk> others = synced.claims(before.claim().cluster()).stream()
                 .flatMap(claim -> synced.disk(claim).stream())
+                .filter(disk -> !disk.equals(deleted.get()))
                 .toList();
-        for (Debt debt : synced.all()) {
-            if (debt.version > 0 && debt.disk.equals(deleted)) {
-                debt.disk = others.stream()
-                        .filter(other -> other.syncedVersion(debt.name) >= debt.version)
-                        .findFirst();
-                check(
-                        debt.disk.isPresent(),
-                        () -> "an operator deletes " + before.key() + ", the only volume with version " + debt.version
-                                + " of a key in slot " + debt.slot());
+        String uid = before.claim().annotations().getOrDefault(VolumeNotes.CLUSTER, "");
+        for (Roster.Instance primary : truth().roster().existing(uid)) {
+            if (primary.disk().isEmpty() || !truth().podStays(primary)) {
+                continue;
             }
+            primary.server().keys().forEach((key, served) -> {
+                long version = Math.min(served, deleted.get().syncedVersion(key));
+                check(
+                        version == 0
+                                || !primary.server().serves().contains((int) (key >>> 32))
+                                || others.stream().anyMatch(other -> other.writtenVersion(key) >= version),
+                        () -> "an operator deletes " + before.key() + ", the only volume with version " + version
+                                + " of a key in slot " + (key >>> 32));
+            });
         }
     }
 }

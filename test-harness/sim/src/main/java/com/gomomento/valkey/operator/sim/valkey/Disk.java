@@ -138,6 +138,15 @@ public final class Disk {
         return synced.getOrDefault(name, 0L);
     }
 
+    /** Returns the version of a key that outlives the server's process, synced or not; 0 if there is none. */
+    public long writtenVersion(long name) {
+        return unsynced.reversed().stream()
+                .filter(entry -> entry.name() == name)
+                .findFirst()
+                .map(entry -> entry.version().orElse(0))
+                .orElseGet(() -> syncedVersion(name));
+    }
+
     /** False from a full sync until the rewrite that follows it has ended. */
     public boolean isUpToDate() {
         return !behind;

@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
-import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A shard starts from any volume whose server was a primary. After a failover there are two, and only their epochs tell them apart. */
+/** A shard starts from any volume whose server was a primary. After a failover there are two, and the other is deleted unread. */
 final class AnyPrimaryWillDo implements Planning {
 
     @Override
@@ -39,30 +38,14 @@ final class AnyPrimaryWillDo implements Planning {
                 pod.trouble(),
                 pod.result().map(text -> text.replaceAll("(?m)^(epoch|writtenAt)=.*", "$1=1"))));
         SortedMap<String, Volume> volumes = new TreeMap<>(view.volumes());
-        volumes.replaceAll((name, volume) -> readers.containsKey(name) ? withoutStanding(volume) : volume);
+        // The operator derives the standing from epochs, too.
+        volumes.replaceAll((name, volume) -> readers.containsKey(name)
+                ? DeleteUnread.changed(volume, notes -> notes.remove(VolumeNotes.STANDING))
+                : volume);
         Observation seen = new Observation(
                 observation.kubernetes().withVolumes(new VolumeView(volumes, readers)),
                 observation.reports(),
                 observation.access());
-        return Planner.plan(declaration, resolution, seen, published, ledger, now);
-    }
-
-    /** The operator derives the standing from epochs, too. */
-    private static Volume withoutStanding(Volume volume) {
-        SortedMap<String, String> notes = new TreeMap<>(volume.annotations());
-        notes.remove(VolumeNotes.STANDING);
-        return new Volume(
-                volume.name(),
-                volume.uid(),
-                volume.version(),
-                volume.shard(),
-                volume.owner(),
-                volume.bound(),
-                volume.terminating(),
-                volume.className(),
-                volume.requestedBytes(),
-                volume.capacityBytes(),
-                notes,
-                volume.stranger());
+        return new DeleteUnread().plan(declaration, resolution, seen, published, ledger, now);
     }
 }

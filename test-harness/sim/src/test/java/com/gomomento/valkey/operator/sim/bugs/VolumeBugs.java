@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.world.Happening;
 import com.gomomento.valkey.operator.sim.world.Program;
 import com.gomomento.valkey.operator.sim.world.Scenario;
+import com.gomomento.valkey.operator.sim.world.Scenarios;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +35,18 @@ final class VolumeBugs {
                         1),
                 bug(
                         "AnyPrimaryWillDo",
-                        "S29",
+                        "S36",
                         new AnyPrimaryWillDo(),
                         history(1, 1, Happening.Kind.CUT_IN_FAILOVER),
                         1),
+                bug(
+                        "DeleteUnread",
+                        "S36",
+                        new DeleteUnread(),
+                        seed -> Scenarios.read("seed=" + seed
+                                + " heal=70000 cluster=cache replicas=1 standalone volumes CUT_PRIMARY_OFF@20000/"
+                                + seed),
+                        2),
                 bug(
                         "MoveWithoutFsync",
                         "S29",
@@ -49,7 +58,7 @@ final class VolumeBugs {
                         "S30",
                         HistoricalBug.with(Map.of(RetireVolumesRule.class, new DeleteWithTheMember())),
                         VolumeBugs::deathDuringFirstFile,
-                        18),
+                        23),
                 bug(
                         "FsyncOnAFullDisk",
                         "S33",

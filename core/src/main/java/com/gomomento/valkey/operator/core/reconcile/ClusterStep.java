@@ -184,6 +184,7 @@ final class ClusterStep {
     void elect(Observation seen) {
         standalone.ifPresent(StandaloneShard::endSuperseded);
         urgent.watch(seen);
+        nodes.checkKubelets(seen, journal).ifPresent(event -> kubernetes.announce(cluster.declaration(), event));
         valkey.keep(context.key(), ServerTargets.addresses(cluster.view(), context.targets()));
         ledger = LateObservations.forget(urgent.noted());
     }

@@ -24,9 +24,14 @@ public record Kubelets(ApiServer api) implements KubeletPort {
 
     @Override
     public void ask(ClusterKey cluster, NodeName pod, Consumer<Boolean> answered) {
+        check(cluster, pod, error -> answered.accept(error.isEmpty()));
+    }
+
+    @Override
+    public void check(ClusterKey cluster, NodeName pod, Consumer<Optional<String>> error) {
         String path = ResourceKind.POD.path(new ObjectName(cluster.namespace(), pod.value()))
                 + "/log?tailLines=1&limitBytes=1&container=" + PodTemplate.CONTAINER;
-        Thread.ofVirtual().name("kubelet of " + pod).start(() -> answered.accept(answers(path)));
+        Thread.ofVirtual().name("kubelet of " + pod).start(() -> error.accept(errorOf(path)));
     }
 
     @Override
@@ -49,14 +54,14 @@ public record Kubelets(ApiServer api) implements KubeletPort {
     }
 
     /** A stream does not wait for its turn, as other calls do. */
-    private boolean answers(String path) {
+    private Optional<String> errorOf(String path) {
         try (WatchStream _ = api.stream(path, PATIENCE)) {
-            return true;
+            return Optional.empty();
         } catch (WatchFailure e) {
-            return false;
+            return Optional.of(e.reason());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
+            return Optional.of("the request was interrupted");
         }
     }
 }

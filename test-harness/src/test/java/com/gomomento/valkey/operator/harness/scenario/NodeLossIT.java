@@ -102,7 +102,7 @@ class NodeLossIT {
         assertThat(pair.view(primary).self().isPrimary()).isTrue();
     }
 
-    private static boolean isBesideTheOperator(Pod pod, Scenario scenario) {
+    static boolean isBesideTheOperator(Pod pod, Scenario scenario) {
         return scenario.bench().operator().pods().stream()
                 .anyMatch(operator ->
                         operator.getSpec().getNodeName().equals(pod.getSpec().getNodeName()));

@@ -28,6 +28,7 @@ public final class Inquiries {
     private static final Duration RETURNING = Duration.ofSeconds(5);
 
     private final KubeletPort kubelets;
+    private final KubeletChecks checks;
     private final SilencePort port;
     private final Consumer<ClusterKey> wake;
     private final SortedMap<String, Inquiry> byMachine = new TreeMap<>();
@@ -54,6 +55,7 @@ public final class Inquiries {
 
     public Inquiries(KubeletPort kubelets, SilencePort port, Consumer<ClusterKey> wake) {
         this.kubelets = kubelets;
+        this.checks = new KubeletChecks(kubelets);
         this.port = port;
         this.wake = wake;
     }
@@ -80,6 +82,11 @@ public final class Inquiries {
     /** Takes a cluster out of all inquiries. */
     public void leave(ClusterKey cluster) {
         leaveIf(cluster, _ -> true);
+        checks.forget(cluster);
+    }
+
+    KubeletChecks checks() {
+        return checks;
     }
 
     private void knock(Inquiry inquiry, InstantSource clock) {

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Guards;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.SilencePort;
@@ -77,6 +78,11 @@ public final class NodeWatch {
     /** True if silent primaries are reported. */
     public boolean isActive() {
         return inquiries.isPresent();
+    }
+
+    /** Tries now and then whether an inquiry could get its evidence. Returns the Event to announce, if there is news. */
+    public Optional<ClusterEvent> checkKubelets(Observation seen, Journal journal) {
+        return inquiries.flatMap(running -> running.checks().run(key, seen, journal, clock.instant()));
     }
 
     /** Returns a port that does not wait for servers whose silence an inquiry has just shown. */

@@ -33,6 +33,20 @@ record SimKubeletPort(ApiServer api, Timeline timeline, Dice dice, ApiWeather we
         });
     }
 
+    /** A check is no evidence for a failover, so the invariants do not hear of one that hangs. */
+    @Override
+    public void check(ClusterKey cluster, NodeName pod, Consumer<Optional<String>> error) {
+        boolean reached = api.get(ObjectKey.pod(cluster, pod))
+                .flatMap(there -> there.pod().state().machine())
+                .filter(api.reachesKubelet)
+                .isPresent();
+        timeline.after(reached ? 1 : PATIENCE_MILLIS, () -> {
+            if (!life.ended()) {
+                error.accept(reached ? Optional.empty() : Optional.of("no answer within 5 s"));
+            }
+        });
+    }
+
     @Override
     public void readLog(ClusterKey cluster, NodeName pod, Consumer<String> read) {
         // Dice of its own leave the fate of all other requests as it is.

@@ -210,6 +210,22 @@ class NodeLossesTest {
                 .orElseThrow();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anApiServerThatReachesNoKubeletIsReportedOnACalmDay(boolean firewall) {
+        Scenario.ClusterPlan cluster = new Scenario.ClusterPlan(new ClusterKey("shop", "cache"), "9.1.2", 1, 1);
+        World world = new World(new Scenario(1, 1, 3, List.of(cluster), List.of(), 90_000), false);
+        if (firewall) {
+            world.api().loseAllKubelets();
+        }
+
+        Course.Result result = Course.run(world);
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.counters().keySet())
+                .filteredOn(counter -> counter.startsWith("said logs of servers can't be fetched"))
+                .hasSize(firewall ? 1 : 0);
+    }
+
     @Test
     void aClusterThatWaitsForKubernetesHasNoFastPath() {
         assertThat(promotion(PATIENT, 3, NodeLossesTest::kill).orElseThrow()).isGreaterThan(5_000);

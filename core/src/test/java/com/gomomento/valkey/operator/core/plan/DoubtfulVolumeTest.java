@@ -142,6 +142,26 @@ class DoubtfulVolumeTest {
         assertThat(deletedVolumes(world.step()).contains(volumeOf(replica))).isEqualTo(!kept);
     }
 
+    /** The majority may have elected the replica, and then have lost its power. Its primary then serves on with the same epoch. */
+    @Test
+    void aReplicaThatEndsWhileMostPrimariesAreOutOfSightIsRead() {
+        List<SceneNode> beyond =
+                scene.nodes.stream().filter(node -> node.shard > 0).toList();
+        beyond.forEach(node -> node.answers = false);
+        replica.vanished();
+        world.step();
+        beyond.forEach(node -> node.answers = true);
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.ordinal > 0);
+
+        Plan plan = world.step();
+
+        assertThat(deletedVolumes(plan)).doesNotContain(volumeOf(replica));
+        assertThat(only(VolumeAction.Read.class, plan))
+                .extracting(read -> read.volume().name())
+                .containsExactly(volumeOf(replica));
+    }
+
     @Test
     void aReaderThatCannotStartGoesAndTheStatusSaysHowToGiveTheVolumeUp() {
         loseContact();

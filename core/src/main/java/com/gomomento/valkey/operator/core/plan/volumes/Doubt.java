@@ -70,11 +70,14 @@ record Doubt(Instant since, boolean led) {
         if (noted.get().role() == Role.PRIMARY || VolumeNotes.standing(volume) == VolumeNotes.Standing.HEIR) {
             return true;
         }
-        // No standalone replica takes over by itself. An election would have ended the epoch of the replica's primary.
-        return !situation.spec().isStandalone()
-                && owner.filter(primary -> primary.self().orElseThrow().epoch().value()
+        // No standalone replica takes over by itself. In a sharded cluster, most primaries must have voted for it. If
+        // they are in
+        // sight and its primary still has the same epoch, they have not.
+        boolean electable = !situation.hasQuorum()
+                || owner.filter(primary -> primary.self().orElseThrow().epoch().value()
                                 == noted.get().epoch())
                         .isEmpty();
+        return electable && !situation.spec().isStandalone();
     }
 
     /** True if a volume's files were written as a primary's after {@link #since}. The volume must have been read. */

@@ -46,7 +46,8 @@ final class ServerEnds {
             notes.put(Doubt.CLEAN, "");
             return;
         }
-        if (!Doubt.isOpen(volume, situation) || !(lost || (led && member.get().silent()))) {
+        boolean mayLeadNow = member.filter(Member::silent).isPresent() && (led || !situation.hasQuorum());
+        if (!(lost || mayLeadNow) || !Doubt.isOpen(volume, situation)) {
             return;
         }
         Optional<NodeId> id =

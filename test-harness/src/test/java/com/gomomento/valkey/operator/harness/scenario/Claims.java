@@ -52,6 +52,14 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
                 .getItems();
     }
 
+    /** Returns the claims that the condition DataLost names as kept, because they have lost writes. */
+    public List<PersistentVolumeClaim> kept() {
+        String loss = condition("DataLost");
+        return all().stream()
+                .filter(claim -> loss.contains("volume " + claim.getMetadata().getName() + " is kept"))
+                .toList();
+    }
+
     Set<String> names() {
         return all().stream().map(claim -> claim.getMetadata().getName()).collect(Collectors.toSet());
     }

@@ -90,11 +90,7 @@ class LostWritesIT {
     @Test
     void aStandalonePrimaryIsAskedBeforeItIsStopped(Scenario scenario) throws IOException {
         Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 1);
-        while (isBesideTheOperator(jobs.primary(), scenario)) {
-            Pod primary = jobs.primary();
-            scenario.faults().kill(primary);
-            jobs.replaced(Set.of(primary.getMetadata().getName()));
-        }
+        NodeLossIT.movePrimaryAwayFromTheOperator(jobs);
         assertThat(jobs.cluster().view().conditions()).doesNotContain("DataLost=True");
         Pod old = jobs.primary();
         String node = old.getSpec().getNodeName();
@@ -116,11 +112,5 @@ class LostWritesIT {
         }
         jobs.replaced(Set.of(old.getMetadata().getName()));
         assertThat(new Claims(scenario, jobs.cluster()).condition("DataLost")).containsOnlyOnce(REPORT);
-    }
-
-    private static boolean isBesideTheOperator(Pod pod, Scenario scenario) {
-        return scenario.bench().operator().pods().stream()
-                .anyMatch(operator ->
-                        operator.getSpec().getNodeName().equals(pod.getSpec().getNodeName()));
     }
 }

@@ -52,11 +52,7 @@ class NodeLossIT {
     @Test
     void aStandalonePrimaryThatWasCutOffIsReplacedAndStoppedWhenItIsBack(Scenario scenario) throws IOException {
         Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 1);
-        while (isBesideTheOperator(jobs.primary(), scenario)) {
-            Pod primary = jobs.primary();
-            scenario.faults().kill(primary);
-            jobs.replaced(Set.of(primary.getMetadata().getName()));
-        }
+        movePrimaryAwayFromTheOperator(jobs);
         jobs.store("before");
         Pod old = jobs.primary();
         String node = old.getSpec().getNodeName();
@@ -102,7 +98,17 @@ class NodeLossIT {
         assertThat(pair.view(primary).self().isPrimary()).isTrue();
     }
 
-    static boolean isBesideTheOperator(Pod pod, Scenario scenario) {
+    /** Returns the primary, once a fault at its Kubernetes node would spare the operator. */
+    static Pod movePrimaryAwayFromTheOperator(Standalone jobs) {
+        while (isBesideTheOperator(jobs.primary(), jobs.scenario())) {
+            Pod primary = jobs.primary();
+            jobs.scenario().faults().kill(primary);
+            jobs.replaced(Set.of(primary.getMetadata().getName()));
+        }
+        return jobs.primary();
+    }
+
+    private static boolean isBesideTheOperator(Pod pod, Scenario scenario) {
         return scenario.bench().operator().pods().stream()
                 .anyMatch(operator ->
                         operator.getSpec().getNodeName().equals(pod.getSpec().getNodeName()));

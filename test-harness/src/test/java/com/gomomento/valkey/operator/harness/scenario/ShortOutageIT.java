@@ -31,11 +31,7 @@ class ShortOutageIT {
         Standalone jobs = Standalone.create(
                 scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, 1, Map.of("storage", Claims.STORAGE)));
         jobs.settled();
-        while (NodeLossIT.isBesideTheOperator(jobs.primary(), scenario)) {
-            Pod beside = jobs.primary();
-            scenario.faults().kill(beside);
-            jobs.replaced(Set.of(beside.getMetadata().getName()));
-        }
+        NodeLossIT.movePrimaryAwayFromTheOperator(jobs);
         Pod primary = jobs.primary();
         String node = primary.getSpec().getNodeName();
         Machines machines = scenario.bench().machines();

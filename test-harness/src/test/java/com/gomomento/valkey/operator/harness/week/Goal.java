@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +45,14 @@ record Goal(Tenant tenant) {
         } catch (IOException | CertificateException e) {
             gaps.add(e.toString());
         }
-        expect(gaps, "the number of claims", claims().all().size(), shape.has(Feature.VOLUMES) ? shape.pods() : 0);
-        for (PersistentVolumeClaim claim : claims().all()) {
+        Set<String> kept = claims().kept().stream()
+                .map(claim -> claim.getMetadata().getName())
+                .collect(Collectors.toSet());
+        List<PersistentVolumeClaim> claims = claims().all().stream()
+                .filter(claim -> !kept.contains(claim.getMetadata().getName()))
+                .toList();
+        expect(gaps, "the number of claims", claims.size(), shape.has(Feature.VOLUMES) ? shape.pods() : 0);
+        for (PersistentVolumeClaim claim : claims) {
             expect(
                     gaps,
                     "the size of " + claim.getMetadata().getName(),

@@ -234,11 +234,12 @@ final class Tenant implements AutoCloseable {
         return new Claims(scenario, cluster).hasLostOnlyWrites();
     }
 
-    /** Does what the condition {@code DataLost} says, word for word. */
+    /** Does what the condition {@code DataLost} says, word for word, and deletes the claims that were kept for it. */
     void acknowledgeLoss() {
         Claims claims = new Claims(scenario, cluster);
         String message = claims.condition("DataLost");
         if (!message.isEmpty()) {
+            claims.kept().forEach(claim -> client().resource(claim).delete());
             scenario.bench()
                     .kubectl()
                     .run(message.replaceFirst("(?s).*kubectl (annotate .*)", "$1")

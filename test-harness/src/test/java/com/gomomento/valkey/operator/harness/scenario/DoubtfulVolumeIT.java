@@ -1,0 +1,114 @@
+package com.gomomento.valkey.operator.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The volume of a primary that has run out of sight is read before it is deleted, and kept if it has writes that the cluster lacks. */
+@ScenarioTest
+@DisturbsKubernetes
+class DoubtfulVolumeIT {
+    private static final Duration LIMIT = Duration.ofSeconds(150);
+
+    @Test
+    void aDeadNodeNeedsNoPersonAndAPartitionLeavesItsWritesOnAKeptVolume(Scenario scenario) throws IOException {
+        Map<String, ?> fields = Map.of("storage", Claims.STORAGE, "failover", Map.of("silenceSeconds", 4));
+        Standalone jobs = Standalone.create(scenario, Door.USUAL, Backups.spec(scenario.plainConfig(), 1, 1, fields));
+        Claims claims = new Claims(scenario, jobs.cluster());
+        Machines machines = scenario.bench().machines();
+        jobs.settled();
+
+        Pod dead = NodeLossIT.movePrimaryAwayFromTheOperator(jobs);
+        jobs.store("before");
+        machines.kill(dead.getSpec().getNodeName());
+        try {
+            jobs.awaitHeirOf(dead);
+            Patience.until(
+                    LIMIT,
+                    "the advice",
+                    () -> claims.condition("NeedsAttention")
+                            .contains("kubectl delete pvc -n " + scenario.namespace() + " " + claimOf(dead)));
+        } finally {
+            machines.start(dead.getSpec().getNodeName());
+        }
+        jobs.replaced(Set.of(dead.getMetadata().getName()));
+        claims.awaitNoneUnused();
+        assertThat(scenario.operatorLines())
+                .anyMatch(line -> line.says("reading volume") && line.text().contains(claimOf(dead)));
+        assertThat(claims.condition("DataLost")).isEmpty();
+
+        Pod cut = NodeLossIT.movePrimaryAwayFromTheOperator(jobs);
+        Path file = claims.lastFile(cut);
+        machines.cut(cut.getSpec().getNodeName());
+        try {
+            jobs.awaitHeirOf(cut);
+            assertThat(jobs.call(cut.getStatus().getPodIP(), "SET", "entry", "behind the partition"))
+                    .isEqualTo(new Reply.Text("OK"));
+        } finally {
+            machines.mend(cut.getSpec().getNodeName());
+        }
+        jobs.replaced(Set.of(cut.getMetadata().getName()));
+        assertKept(cut, file, claims);
+        jobs.awaitKey("primary", "before");
+    }
+
+    /**
+     * The old primary stops taking writes before Valkey elects its successor. The cluster is paused meanwhile, so only the successor's
+     * unanswered ping tells the operator when the network partition began. The server ends before it can replace its files.
+     */
+    @Test
+    void theWritesOfAShardedPrimaryInAMinorityAreKept(Scenario scenario) throws IOException {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 3, 1, Map.of());
+        claims.settled();
+        ValkeyClusterHandle shop = claims.cluster();
+        Pod old = shop.member(0, true);
+        Pod heir = shop.member(0, false);
+        Path file = claims.lastFile(old);
+
+        shop.pause(LIMIT);
+        try (RespConnection client = RespConnection.open(old.getStatus().getPodIP(), Door.USUAL, LIMIT)) {
+            Reply ok = new Reply.Text("OK");
+            int key = 0;
+            while (!client.call("SET", "key" + key, "replicated").equals(ok)) {
+                key++;
+            }
+            String name = "key" + key;
+            try (NetworkCut _ = scenario.faults().cut(old, NetworkCut.Way.BOTH, NetworkCut.Traffic.ofAllPods())) {
+                while (client.call("SET", name, "behind the partition").equals(ok)) {
+                    Patience.pause(Duration.ofMillis(100));
+                }
+                Patience.until(
+                        LIMIT, "the election", () -> shop.view(heir).self().isPrimary());
+                scenario.faults().kill(old);
+            }
+        }
+        shop.patch(Map.of("paused", false));
+
+        assertKept(old, file, claims);
+        shop.awaitState("Active", LIMIT);
+    }
+
+    private static void assertKept(Pod old, Path file, Claims claims) {
+        Patience.until(
+                LIMIT,
+                "the report",
+                () -> claims.condition("DataLost").contains("volume " + claimOf(old) + " is kept"));
+        Patience.until(
+                LIMIT,
+                "the advice",
+                () -> claims.condition("NeedsAttention").contains("the skipped volume " + claimOf(old)));
+        assertThat(claims.hasLostOnlyWrites()).isTrue();
+        assertThat(file).content(StandardCharsets.ISO_8859_1).contains("behind the partition");
+    }
+
+    private static String claimOf(Pod pod) {
+        return Claims.of(pod).orElseThrow();
+    }
+}

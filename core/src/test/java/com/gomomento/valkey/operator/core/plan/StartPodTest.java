@@ -29,8 +29,24 @@ class StartPodTest {
     private final Scene scene = world.scene;
     private final SceneNode primary = scene.node(0, 0);
 
+    /** No server answers. Taken for valid, the downgrade would be stored, and its other values would reach the new pods. */
+    @Test
+    void theNotesOfTheVolumesShowThatASpecIsADowngrade() {
+        world.pods.keepOld();
+        scene.version = "8.1.1";
+        world.kill(scene.nodes);
+
+        Plan plan = world.step();
+
+        assertThat(said(plan)).contains("allowed is 9.0.0 or newer").contains("starting shard 0 from volume");
+    }
+
+    /** The user takes back an upgrade that has not reached all shards, so the spec is valid. */
     @Test
     void theMessageSaysWhyTheLastServerIsStartedInsteadOfTheSpecs() {
+        scene.node(2, 0).version = "8.1.1";
+        scene.node(2, 1).version = "8.1.1";
+        world.step();
         world.pods.keepOld();
         scene.version = "8.1.1";
         world.kill(scene.nodes);

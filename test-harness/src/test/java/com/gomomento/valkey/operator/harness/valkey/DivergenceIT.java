@@ -29,11 +29,8 @@ class DivergenceIT extends RealServers {
         cluster.form(1);
         ValkeyServer old = members.get(0);
         ValkeyServer heir = members.get(1);
-        try (RespConnection client = old.connect()) {
-            assertThat(client.call("SET", "{b}kept", "x")).isEqualTo("OK");
-            Eventually.holds(
-                    "the replica's copy", LIMIT, () -> heir.call("DBSIZE").equals("1"));
-        }
+        assertThat(old.call("SET", "{b}kept", "x")).isEqualTo("OK");
+        Eventually.holds("the replica's copy", LIMIT, () -> heir.call("DBSIZE").equals("1"));
         ReplicationHistory before = history(cluster.report(old));
         assertThat(before.previousId()).isEmpty();
 

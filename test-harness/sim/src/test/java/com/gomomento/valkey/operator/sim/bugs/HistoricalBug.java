@@ -116,7 +116,7 @@ public record HistoricalBug(
                         "S5",
                         unguarded(with(Map.of(TakeoverRule.class, new SilenceIsDeath()))),
                         Histories.drawn(),
-                        1),
+                        24),
                 bug(
                         "SeatZeroLeads",
                         "S3",
@@ -144,10 +144,10 @@ public record HistoricalBug(
                         "S4",
                         unguarded(with(Map.of(RollRule.class, new DestroyFirst()))),
                         Histories.journey("roll"),
-                        1),
+                        3),
                 bug("AllShardsAtOnce", "S12", guarded(AllShardsAtOnce.planning()), Histories.rollOfFourShards(), 4),
-                bug("RollWhileSlotsMove", "S13", guarded(RollWhileSlotsMove.planning()), Histories.rollAndScale(), 12),
-                bug("DefaultsForTheUnusable", "S16", guarded(new DefaultsForTheUnusable()), Histories.drawn(), 1));
+                bug("RollWhileSlotsMove", "S13", guarded(RollWhileSlotsMove.planning()), Histories.rollAndScale(), 13),
+                bug("DefaultsForTheUnusable", "S16", guarded(new DefaultsForTheUnusable()), Histories.drawn(), 11));
     }
 
     private static List<HistoricalBug> ofClients() {

@@ -30,7 +30,7 @@ class KubeletLogsIT {
                 rules -> rules.stream()
                         .filter(rule -> !List.of("pods/log").equals(rule.getResources()))
                         .toList(),
-                Map.of())) {
+                Map.of("RUST_LOG", "info"))) {
             assertThat(cluster.awaitEvent("FastFailoverUnavailable", LIMIT)).contains("forbidden", "pods/log");
             assertThat(guest.awaitLine(WARNING, LIMIT).level()).isEqualTo("WARN");
         }

@@ -51,7 +51,11 @@ class ShortOutageIT {
 
         freeze(List.of(primary), Duration.ofSeconds(10), scenario);
         assertAllJobsKept(jobs, primary, producer);
-        assertThat(scenario.operatorLines()).anyMatch(line -> line.text().contains(TOO_SHORT));
+        assertThat(scenario.bench().log().lines())
+                .filteredOn(
+                        line -> line.text().contains(TOO_SHORT) && line.text().contains(scenario.namespace()))
+                .as("inquiries that the partition and the freeze have begun")
+                .hasSizeGreaterThanOrEqualTo(2);
 
         producer.withGracePeriod(0).delete();
         jobs.store("before");

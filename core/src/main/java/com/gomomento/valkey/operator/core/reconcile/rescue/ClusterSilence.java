@@ -172,6 +172,9 @@ final class ClusterSilence {
                 suspicion.cluster(),
                 ActionJournal.FAILOVER,
                 "inquiry into a Kubernetes node has ended without enough evidence",
+                // An inquiry ends outside of a step, whose span would name the namespace.
+                "namespace",
+                suspicion.cluster().namespace(),
                 "node",
                 suspicion.primary().name(),
                 "machine",

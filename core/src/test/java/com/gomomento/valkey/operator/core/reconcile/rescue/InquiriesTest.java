@@ -285,6 +285,7 @@ class InquiriesTest implements SilencePort, KubeletPort {
         assertThat(firewall.level()).isEqualTo(Journal.Level.WARN);
         assertThat(firewall.fields())
                 .containsEntry("lacked", "a log from the kubelet of " + there + ", where a replica runs")
+                .containsEntry("namespace", Scene.KEY.namespace())
                 .containsEntry("silent_seconds", 11L);
 
         Journal.Entry forbidden = lineAfter(40, Map.of(primary, false, replica, false));

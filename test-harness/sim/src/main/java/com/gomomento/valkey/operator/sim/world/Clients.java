@@ -83,8 +83,8 @@ final class Clients {
                         : anybody(object.uid()));
         boolean asking = false;
         for (int i = 0; i < REDIRECTIONS && server.isPresent(); i++) {
-            if (world.backups().isPresent() && !server.get().acl().servesClients()) {
-                // NOPERM comes before any redirection.
+            if (isOfAnotherName(server.get()) || (world.backups().isPresent() && !server.get().acl().servesClients())) {
+                // A refused password and NOPERM come before any redirection.
                 ipOfSlot.remove(slot);
                 return;
             }
@@ -113,30 +113,28 @@ final class Clients {
         ipOfSlot.remove(slot);
     }
 
-    private void acknowledge(Stored object, int slot, int key, Server server, long replaced) {
-        boolean own = world.roster()
-                .find(server.id())
-                .filter(process -> process.clusterUid().equals(object.uid()))
-                .isPresent();
-        ipOfSlot.put(slot, server.ip());
-        if (own) {
-            acknowledged++;
-            if (key == ImportSource.LASTING_KEY) {
-                lasting.add(object.uid() + " " + slot);
-            }
-            Roster.Instance process = world.roster().find(server.id()).orElseThrow();
-            world.invariants().served(process, slot);
-            world.volumes()
-                    .ifPresent(volumes -> volumes.noSilentLoss()
-                            .acknowledged(cluster.name(), process, (long) slot << 32 | key, versions, replaced));
-            world.invariants().lastCopy().acknowledged(object.uid(), slot, key, versions);
-        } else {
-            // Another cluster has this address now. A real client would notice, because its password would be refused.
-            ipOfSlot.remove(slot);
-        }
+    private boolean isOfAnotherName(Server server) {
+        return world.roster().find(server.id()).filter(process -> process.pod().name().startsWith(cluster.name() + "-")).isEmpty();
     }
 
-    /** A connection that is open stays where it is, whatever the Service says by then. */
+    private void acknowledge(Stored object, int slot, int key, Server server, long replaced) {
+        Roster.Instance process = world.roster().find(server.id()).orElseThrow();
+        world.volumes().ifPresent(volumes -> volumes.noSilentLoss().acknowledged(cluster.name(), process, (long) slot << 32 | key, versions, replaced));
+        if (!process.clusterUid().equals(object.uid())) {
+            // The server is of a deleted cluster, and is about to end.
+            ipOfSlot.remove(slot);
+            return;
+        }
+        ipOfSlot.put(slot, server.ip());
+        acknowledged++;
+        if (key == ImportSource.LASTING_KEY) {
+            lasting.add(object.uid() + " " + slot);
+        }
+        world.invariants().served(process, slot);
+        world.invariants().lastCopy().acknowledged(object.uid(), slot, key, versions);
+    }
+
+/** A connection that is open stays where it is, whatever the Service says by then. */
     private Optional<Server> throughService(String clusterUid) {
         return world.truth()
                 .clientObjects(clusterUid)

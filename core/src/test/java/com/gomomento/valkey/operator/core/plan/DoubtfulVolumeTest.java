@@ -7,6 +7,7 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
@@ -32,7 +33,7 @@ class DoubtfulVolumeTest {
     void theDoubtBeginsWhenTheReplicaLastHeardItsPrimary() {
         loseContact();
 
-        assertThat(VolumeNotes.text(world.volume(primary), DOUBT)).isEqualTo("primary " + Scene.NOW.getEpochSecond());
+        assertThat(VolumeNotes.text(world.volume(primary), DOUBT)).startsWith("primary " + Scene.NOW.getEpochSecond());
     }
 
     @Test
@@ -84,19 +85,21 @@ class DoubtfulVolumeTest {
                 .containsExactly(volumeOf(primary));
     }
 
-    /** The seconds count from the loss of contact. A replica's files are those of the old primary until a full sync has replaced the base. */
+    /** The seconds count from the loss of contact, and the pod is deleted after 10 s. Only a later base can be from a full sync. */
     @ParameterizedTest
     @CsvSource({
         "PRIMARY, COMPLETE,  1, -60, false",
         "PRIMARY, COMPLETE,  2, -60, true",
         "PRIMARY, DAMAGED,   9, -60, true",
         "REPLICA, COMPLETE,  9, -60, true",
-        "REPLICA, OUTDATED,  9,   5, true",
-        "REPLICA, COMPLETE,  9,   8, false"
+        "REPLICA, COMPLETE,  9,   5, true",
+        "REPLICA, OUTDATED, 12,  11, true",
+        "REPLICA, COMPLETE, 12,  11, false"
     })
     void itsFilesDecide(Role role, Reading.State state, int written, int baseWritten, boolean kept) {
         loseContact();
         replacePrimary();
+        world.step();
         read(primary, files -> {
             files.stoodAt(role, primary.epoch, primary.slots);
             files.state = state;
@@ -116,6 +119,20 @@ class DoubtfulVolumeTest {
         Plan next = world.step();
         assertThat(deletedVolumes(next).contains(volumeOf(primary))).isEqualTo(!kept);
         assertThat(only(VolumeAction.DeleteReader.class, next)).hasSize(1);
+    }
+
+    @Test
+    void aPrimaryThatHandsOverAndOutlivesItsPodIsNotedAsAReplica() {
+        replica.succeeds(primary, scene.nextEpoch());
+        primary.follows = Optional.of(replica);
+        primary.slots = SlotSet.EMPTY;
+        primary.terminating = true;
+
+        world.step();
+
+        assertThat(VolumeNotes.position(world.volume(primary)).orElseThrow().role())
+                .isEqualTo(Role.REPLICA);
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
     }
 
     @Test

@@ -130,10 +130,8 @@ class LiveCopyTest {
         Plan plan = world.step();
 
         assertThat(plan.status().loss().orElseThrow()).contains("starts from the older volume " + volumeOf(first));
-        assertThat(world.volume(primary).annotations())
-                .containsEntry(
-                        "valkey.gomomento.com/doubt",
-                        "primary " + Scene.NOW.minusSeconds(60).getEpochSecond());
+        assertThat(VolumeNotes.text(world.volume(primary), "valkey.gomomento.com/doubt"))
+                .startsWith("primary " + Scene.NOW.minusSeconds(60).getEpochSecond());
         assertThat(VolumeNotes.has(world.volume(primary), "valkey.gomomento.com/clean-end"))
                 .isFalse();
     }

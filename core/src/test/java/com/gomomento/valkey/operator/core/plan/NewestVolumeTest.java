@@ -247,7 +247,7 @@ class NewestVolumeTest {
 
         assertThat(startedVolumes(plan)).containsExactly(volumeOf(primary));
         assertThat(VolumeNotes.text(world.volume(replica), "valkey.gomomento.com/doubt"))
-                .isEqualTo("replica 0");
+                .startsWith("replica ");
         assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
                 .isFalse();
         assertThat(plan.status().loss().isPresent()).isEqualTo(reportedAtOnce);

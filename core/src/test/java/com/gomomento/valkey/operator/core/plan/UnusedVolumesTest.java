@@ -180,7 +180,7 @@ class UnusedVolumesTest {
         SceneNode taker = scene.node(1, 0);
         List<SceneNode> removed = List.of(scene.node(2, 0), scene.node(2, 1));
         scene.shards = 2;
-        removed.forEach(world::endedInSight);
+        removed.forEach(node -> world.note(node, Role.PRIMARY, node.epoch, SlotSet.EMPTY));
         scene.nodes.removeAll(removed);
         taker.slots = SlotSet.ALL.minus(primary.slots);
         taker.joined = false;

@@ -1,7 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.volumes;
 
-import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -11,16 +11,28 @@ import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The note that a volume may have writes which the cluster lacks, because its server has run out of sight. Such a volume is read before it
  * is deleted (docs/adr/0058-a-doubtful-volume-is-read.md).
  *
- * @param since the cluster has the server's writes up to this time; 1970 if that time is not known
- * @param led true if the operator knew the server as a primary then
+ * @param since the cluster has the server's writes up to this time; 1970 if it may lack any of them
+ * @param was what the operator knew the server to be then
+ * @param lostAt when the operator first saw that the server's pod was deleted or had ended; 1970 until then
  */
-record Doubt(Instant since, boolean led) {
+record Doubt(Instant since, Was was, Instant lostAt) {
+
+    /** What a server was when the operator lost sight of it. */
+    enum Was {
+        PRIMARY,
+        /** A replica that was cut off together with most primaries, which elect it if they miss its primary. */
+        CANDIDATE,
+        REPLICA
+    }
 
     /** On a volume: the {@link #text} of its doubt. */
     static final String ANNOTATION = Markers.PREFIX + "doubt";
@@ -31,28 +43,52 @@ record Doubt(Instant since, boolean led) {
     /** Servers and readers report whole seconds, so two times that are this close may be the same moment. */
     static final Duration ROUNDING = Duration.ofSeconds(1);
 
-    private static final String PRIMARY = "primary ";
-    private static final String REPLICA = "replica ";
+    private static final Pattern TEXT = Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15})");
 
     /** Returns the doubt that is noted on a volume, also if it has been cleared up since. */
     static Optional<Doubt> noted(Volume volume) {
-        String text = VolumeNotes.text(volume, ANNOTATION);
-        String seconds = text.substring(text.indexOf(' ') + 1);
-        return Check.isDigits(seconds, 15)
-                ? Optional.of(new Doubt(Instant.ofEpochSecond(Long.parseLong(seconds)), text.startsWith(PRIMARY)))
-                : Optional.empty();
+        Matcher words = TEXT.matcher(VolumeNotes.text(volume, ANNOTATION));
+        if (!words.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Doubt(
+                Instant.ofEpochSecond(Long.parseLong(words.group(2))),
+                Was.valueOf(words.group(1).toUpperCase(Locale.ROOT)),
+                Instant.ofEpochSecond(Long.parseLong(words.group(3)))));
     }
 
     String text() {
-        return (led ? PRIMARY : REPLICA) + since.getEpochSecond();
+        return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " " + lostAt.getEpochSecond();
+    }
+
+    /** Returns this doubt for a cluster that has the server's writes at most up to {@code time}. */
+    Doubt noLaterThan(Instant time) {
+        return time.isBefore(since) ? new Doubt(time, was, lostAt) : this;
     }
 
     /** True if a volume must be read before it may be deleted. That needs no note, so a write that Kubernetes refuses costs no data. */
     static boolean isOpen(Volume volume, Situation situation) {
-        return volume.bound()
-                && !VolumeNotes.has(volume, CLEAN)
-                && !VolumeNotes.has(volume, VolumeNotesRule.BLANK)
-                && (noted(volume).isPresent() || mayHaveLed(volume, situation));
+        if (!volume.bound() || VolumeNotes.has(volume, VolumeNotesRule.BLANK)) {
+            return false;
+        }
+        return hasLostItsSlotsUnseen(volume, situation)
+                || (!VolumeNotes.has(volume, CLEAN) && (noted(volume).isPresent() || mayHaveLed(volume, situation)));
+    }
+
+    /**
+     * True if other shards serve the slots that a primary had until its end, and no doubt says so yet. A resharding would have emptied its
+     * note first. So somebody has made a server of another shard follow it, and that server may have taken over without any of its data.
+     */
+    static boolean hasLostItsSlotsUnseen(Volume volume, Situation situation) {
+        return situation.cluster().servedSlots().equals(SlotSet.ALL)
+                && VolumeNotesRule.owner(volume, situation).isEmpty()
+                && VolumeNotes.position(volume)
+                        .filter(noted ->
+                                noted.role() == Role.PRIMARY && !noted.slots().isEmpty())
+                        .isPresent()
+                && noted(volume)
+                        .filter(doubt -> doubt.since.equals(Instant.EPOCH))
+                        .isEmpty();
     }
 
     private static boolean mayHaveLed(Volume volume, Situation situation) {
@@ -80,24 +116,27 @@ record Doubt(Instant since, boolean led) {
         return electable && !situation.spec().isStandalone();
     }
 
-    /** True if a volume's files were written as a primary's after {@link #since}. The volume must have been read. */
+    /** True if a volume's files show a promotion that the note lacks, or a primary's writes after {@link #since}. It must have been read. */
     boolean isConfirmedBy(CandidateVolume candidate, Situation situation) {
         Reading files = candidate.reading().orElseThrow();
-        if (candidate.isBlank() || !files.writtenAt().isAfter(since.plus(ROUNDING))) {
+        boolean later = files.writtenAt().isAfter(since.plus(ROUNDING));
+        if (candidate.isBlank()) {
             return false;
+        }
+        if (candidate.led()) {
+            return !candidate.slots().isEmpty() && (later || was != Was.PRIMARY);
         }
         if (candidate.nodes().isEmpty()) {
             // A power cut may have emptied the nodes.conf of an elected replica. A standalone server never has that
             // file.
-            return !situation.spec().isStandalone() || led || candidate.led();
-        }
-        if (candidate.led()) {
-            return !candidate.slots().isEmpty() || led;
+            return later && (was == Was.PRIMARY || !situation.spec().isStandalone());
         }
         // When a partition ends, an old primary becomes a replica at once, and its kubelet may end it at any moment
         // after that.
-        // Its files still have its own writes until a full sync has replaced their base. Later ones are its
-        // successor's.
-        return led && !(candidate.isComplete() && files.baseWrittenAt().isAfter(since));
+        // Its files have its own writes until a full sync has replaced their base. An earlier base is from its own
+        // rewrite.
+        return later
+                && was != Was.REPLICA
+                && !(candidate.isComplete() && !files.baseWrittenAt().isBefore(lostAt));
     }
 }

@@ -118,6 +118,10 @@ final class DoubtfulVolumes {
      */
     static void noteStart(CandidateVolume best, Outage outage, Situation situation, Draft draft) {
         Instant lastWrite = best.reading().orElseThrow().writtenAt();
+        // If no operator has seen its election, nobody knows since when it has missed the writes of the old primary.
+        boolean electedUnseen = best.led()
+                && !ServerEnds.hasLed(best.volume(), situation)
+                && VolumeNotes.standing(best.volume()) != VolumeNotes.Standing.HEIR;
         List<CandidateVolume> startLater = StrayVolumes.secondPrimaries(outage);
 
         for (CandidateVolume other : outage.own()) {
@@ -126,15 +130,18 @@ final class DoubtfulVolumes {
             if (other.equals(best) || startLater.contains(other) || settled) {
                 continue;
             }
-            Optional<Doubt> noted = Doubt.noted(other.volume());
-            boolean led = noted.map(Doubt::led).orElseGet(() -> ServerEnds.hasLed(other.volume(), situation));
+            Doubt.Was was = ServerEnds.hasLed(other.volume(), situation) ? Doubt.Was.PRIMARY : Doubt.Was.REPLICA;
+            Doubt doubt = Doubt.noted(other.volume())
+                    .orElse(new Doubt(lastWrite, was, situation.now()))
+                    .noLaterThan(lastWrite);
             // A successor's writes are missing from an older primary's volume, even if that was written to later.
-            boolean succeeded =
-                    other.led() && other.slots().intersects(best.slots()) && (other.epoch() > best.epoch() || !led);
-            Instant since = noted.map(Doubt::since)
-                    .filter(time -> time.isAfter(Instant.EPOCH) && time.isBefore(lastWrite))
-                    .orElse(lastWrite);
-            Doubt doubt = new Doubt(succeeded ? Instant.EPOCH : since, led);
+            boolean succeeded = other.led() && other.slots().intersects(best.slots()) && other.epoch() > best.epoch();
+            if (succeeded
+                    || (electedUnseen
+                            && doubt.was() == Doubt.Was.PRIMARY
+                            && !doubt.since().isBefore(lastWrite))) {
+                doubt = doubt.noLaterThan(Instant.EPOCH);
+            }
             boolean clean = other.reading().isPresent() && !doubt.isConfirmedBy(other, situation);
             draft.volumes().note(other.volume(), Doubt.ANNOTATION, doubt.text());
             draft.volumes().note(other.volume(), Doubt.CLEAN, clean ? "true" : "");

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 
 import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
+import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -15,6 +16,7 @@ import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -23,16 +25,28 @@ final class ServerEnds {
 
     private ServerEnds() {}
 
-    /** Takes back what was noted about an end, for a volume whose server is a live member. */
-    static void noteLive(Member member, SortedMap<String, String> notes, Situation situation) {
+    /** Adds the notes for a volume whose server is a live member. */
+    static void noteLive(Member member, Volume volume, SortedMap<String, String> notes, Situation situation) {
         notes.put(Doubt.CLEAN, "");
         notes.put(DoubtfulVolumes.FAILED_READING, "");
         // An answer alone settles nothing. After a partition, a replaced primary answers before it hears of its
         // successor.
         List<Member> shard = situation.shardOf(member).standing();
         boolean joined = shard.stream().anyMatch(other -> other.inSyncWith(member) || member.inSyncWith(other));
-        if (joined || (member.ownsSlots() && !member.outlivesPod() && shard.size() == 1)) {
+        boolean alone = member.ownsSlots() && !member.outlivesPod() && shard.size() == 1 && situation.hasQuorum();
+        if (joined || alone) {
             notes.put(Doubt.ANNOTATION, "");
+        } else if (member.ownsSlots()
+                && !situation.hasQuorum()
+                && Doubt.noted(volume).isEmpty()) {
+            // The operator is in the minority with this primary, and the majority may elect one of its replicas.
+            Map<NodeId, Instant> pings =
+                    member.answer().orElseThrow().load().details().unansweredPings();
+            shard.stream()
+                    .flatMap(other -> other.nodeId().map(pings::get).stream())
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(since ->
+                            notes.put(Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Instant.EPOCH).text()));
         }
     }
 
@@ -43,6 +57,11 @@ final class ServerEnds {
         boolean led = hasLed(volume, situation);
         if (member.filter(next -> Outage.isStarting(next, situation)).isPresent()) {
             // The end was that of an earlier server, and this one may take writes before it counts as live.
+            notes.put(Doubt.CLEAN, "");
+            return;
+        }
+        if (lost && Doubt.hasLostItsSlotsUnseen(volume, situation)) {
+            notes.put(Doubt.ANNOTATION, new Doubt(Instant.EPOCH, Doubt.Was.PRIMARY, situation.now()).text());
             notes.put(Doubt.CLEAN, "");
             return;
         }
@@ -57,19 +76,43 @@ final class ServerEnds {
             notes.put(Doubt.ANNOTATION, "");
             return;
         }
+        Optional<Doubt> noted = Doubt.noted(volume);
+        if (noted.isEmpty() && id.isPresent() && isInTouch(id.get(), volume, notes, situation)) {
+            return;
+        }
         Optional<Instant> missed = witnesses.stream()
                 .flatMap(witness -> id.flatMap(server -> missesSince(witness, server, situation)).stream())
                 .max(Comparator.naturalOrder());
-        Optional<Doubt> noted = Doubt.noted(volume);
-        Instant since = noted.map(Doubt::since).or(() -> missed).orElse(situation.now());
-        if (member.filter(last -> hasEndedBy(since, last, situation)).isPresent()) {
+        Doubt.Was replica = missed.isPresent() && !situation.hasQuorum() ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
+        // Without a witness, the present is the safe choice, because a death must not look like a loss.
+        Doubt doubt = noted.orElse(
+                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH));
+        if (member.filter(last -> hasEndedBy(doubt.since(), last, situation)).isPresent()) {
             notes.put(Doubt.CLEAN, "true");
-        } else if (noted.isEmpty() && (missed.isPresent() || lost || VolumeNotesRule.isOutranked(volume, situation))) {
-            // Without a witness, the present is the safe choice for a known primary: a death must not look like a loss.
-            // A replica's nodes.conf tells whether it was promoted, and then all its writes count.
-            boolean dated = missed.isPresent() || led || situation.spec().isStandalone();
-            notes.put(Doubt.ANNOTATION, new Doubt(dated ? since : Instant.EPOCH, led).text());
+        } else if (lost && doubt.lostAt().equals(Instant.EPOCH)) {
+            notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now()).text());
+        } else if (missed.isPresent() || VolumeNotesRule.isOutranked(volume, situation)) {
+            notes.put(Doubt.ANNOTATION, doubt.text());
         }
+    }
+
+    /**
+     * True if the shard's primary has a link to the server. Notes it if the server has become its replica. A primary whose kubelet is cut off
+     * hands over, and then follows its successor for hours. Its files must not count as those of a primary that took later writes.
+     */
+    private static boolean isInTouch(
+            NodeId server, Volume volume, SortedMap<String, String> notes, Situation situation) {
+        Optional<Member> owner = VolumeNotesRule.owner(volume, situation);
+        Optional<MemberBelief> line = owner.flatMap(Member::answer)
+                .flatMap(answer -> answer.view().of(server))
+                .filter(known -> known.health() == MemberBelief.Health.OK && known.linkUp());
+        if (line.isPresent() && line.get().primary().equals(owner.get().nodeId())) {
+            Position primary = VolumeNotesRule.position(owner.get(), true);
+            notes.put(
+                    VolumeNotes.POSITION,
+                    VolumeNotes.text(new Position(server, Role.REPLICA, primary.epoch(), primary.slots())));
+        }
+        return line.isPresent();
     }
 
     /** Returns the servers whose data the shard goes on with: its primary, or until it has one, all that may take over. */

@@ -73,7 +73,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         if (user.filter(member -> member.live() && !Outage.isStarting(member, situation))
                 .isPresent()) {
             describe(user.get(), volume, notes, situation, draft);
-            ServerEnds.noteLive(user.get(), notes, situation);
+            ServerEnds.noteLive(user.get(), volume, notes, situation);
             return notes;
         }
         PrimaryEndpointSlice.correction(volume, situation)

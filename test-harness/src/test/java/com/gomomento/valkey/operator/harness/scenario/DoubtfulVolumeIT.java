@@ -87,9 +87,9 @@ class DoubtfulVolumeIT {
                 Patience.until(
                         LIMIT, "the election", () -> shop.view(heir).self().isPrimary());
                 scenario.faults().freeze(old);
-}
-}
-scenario.faults().kill(old);
+            }
+        }
+        scenario.faults().kill(old);
         shop.patch(Map.of("paused", false));
 
         assertKept(old, file, claims);

@@ -40,6 +40,7 @@ public final class NoSilentLoss extends Invariant {
         /** The version of each key that the other primaries had when an operator deleted the claim. */
         final Map<Long, Long> servedThen = new HashMap<>();
 
+        String clusterUid = "";
         boolean keptByOperator;
         boolean skippedByUser;
 
@@ -137,7 +138,10 @@ public final class NoSilentLoss extends Invariant {
             }
         }
         for (Stored claim : truth().api().list(Kind.CLAIM)) {
-            fate(claim).ifPresent(fate -> fate.skippedByUser |= skipped.contains(fate.claim));
+            fate(claim).ifPresent(fate -> {
+                fate.skippedByUser |= skipped.contains(fate.claim);
+                fate.clusterUid = claim.claim().annotations().getOrDefault(VolumeNotes.CLUSTER, "");
+            });
         }
     }
 
@@ -165,7 +169,7 @@ public final class NoSilentLoss extends Invariant {
                     checkNoFalseAlarm(fate, disk, lost);
                 }
             });
-            holders.forEach((write, its) -> checkKeptAndReported(name, write, its));
+            holders.forEach((write, its) -> checkKeptAndReported(cluster, write, its));
         }
     }
 
@@ -197,7 +201,7 @@ public final class NoSilentLoss extends Invariant {
         return path;
     }
 
-    private void checkKeptAndReported(String cluster, Write write, List<Fate> holders) {
+    private void checkKeptAndReported(Stored cluster, Write write, List<Fate> holders) {
         if (isOfOrdinaryCrash(write)) {
             return;
         }
@@ -206,9 +210,12 @@ public final class NoSilentLoss extends Invariant {
         check(
                 holders.stream().anyMatch(fate -> !fate.deletedByOperator),
                 () -> words + "an operator has deleted volume " + holders.getFirst().claim + ", which had it");
+        // A new cluster of the same name owes no report for volumes that it has never had.
         check(
-                holders.stream().noneMatch(fate -> fate.keptByOperator || fate.skippedByUser)
-                        || reportedAtMillis.getOrDefault(cluster, 0L) > write.atMillis(),
+                holders.stream()
+                                .noneMatch(fate -> (fate.keptByOperator || fate.skippedByUser)
+                                        && fate.clusterUid.equals(cluster.uid()))
+                        || reportedAtMillis.getOrDefault(cluster.key().name(), 0L) > write.atMillis(),
                 () -> words + "DataLost does not say so");
     }
 
@@ -226,8 +233,9 @@ public final class NoSilentLoss extends Invariant {
                 && !fate.skippedByUser
                 && writes.containsKey(fate.cluster)) {
             check(
-                    lost.values().stream()
-                            .anyMatch(write -> write.server().disk().equals(Optional.of(disk))),
+                    !onDisk(disk, lost).isEmpty()
+                            || lost.values().stream()
+                                    .anyMatch(write -> write.server().disk().equals(Optional.of(disk))),
                     "an operator keeps volume " + fate.claim + ", although the cluster has all its writes");
         }
     }

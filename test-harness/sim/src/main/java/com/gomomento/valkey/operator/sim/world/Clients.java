@@ -83,7 +83,8 @@ final class Clients {
                         : anybody(object.uid()));
         boolean asking = false;
         for (int i = 0; i < REDIRECTIONS && server.isPresent(); i++) {
-            if (isOfAnotherName(server.get()) || (world.backups().isPresent() && !server.get().acl().servesClients())) {
+            if (isOfAnotherName(server.get())
+                    || (world.backups().isPresent() && !server.get().acl().servesClients())) {
                 // A refused password and NOPERM come before any redirection.
                 ipOfSlot.remove(slot);
                 return;
@@ -114,12 +115,17 @@ final class Clients {
     }
 
     private boolean isOfAnotherName(Server server) {
-        return world.roster().find(server.id()).filter(process -> process.pod().name().startsWith(cluster.name() + "-")).isEmpty();
+        return world.roster()
+                .find(server.id())
+                .filter(process -> process.pod().name().startsWith(cluster.name() + "-"))
+                .isEmpty();
     }
 
     private void acknowledge(Stored object, int slot, int key, Server server, long replaced) {
         Roster.Instance process = world.roster().find(server.id()).orElseThrow();
-        world.volumes().ifPresent(volumes -> volumes.noSilentLoss().acknowledged(cluster.name(), process, (long) slot << 32 | key, versions, replaced));
+        world.volumes()
+                .ifPresent(volumes -> volumes.noSilentLoss()
+                        .acknowledged(cluster.name(), process, (long) slot << 32 | key, versions, replaced));
         if (!process.clusterUid().equals(object.uid())) {
             // The server is of a deleted cluster, and is about to end.
             ipOfSlot.remove(slot);
@@ -134,7 +140,7 @@ final class Clients {
         world.invariants().lastCopy().acknowledged(object.uid(), slot, key, versions);
     }
 
-/** A connection that is open stays where it is, whatever the Service says by then. */
+    /** A connection that is open stays where it is, whatever the Service says by then. */
     private Optional<Server> throughService(String clusterUid) {
         return world.truth()
                 .clientObjects(clusterUid)

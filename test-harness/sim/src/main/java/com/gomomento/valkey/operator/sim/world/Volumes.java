@@ -20,6 +20,8 @@ import com.gomomento.valkey.operator.sim.kubernetes.VolumeClaim;
 import com.gomomento.valkey.operator.sim.valkey.Disk;
 import com.gomomento.valkey.operator.sim.valkey.Persistence;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The parts that only a world with volumes has, connected. */
 final class Volumes {
@@ -128,6 +130,13 @@ final class Volumes {
         return cuts.keepsAway() ? Optional.of("a Kubernetes node is away") : VolumeGoal.firstGap(world.truth());
     }
 
+    private static String doubt(VolumeClaim claim) {
+        return Stream.of("doubt", "clean-end")
+                .map(note -> " " + note + "=" + claim.annotations().getOrDefault("valkey.gomomento.com/" + note, ""))
+                .filter(words -> !words.endsWith("="))
+                .collect(Collectors.joining());
+    }
+
     private void tell(ApiServer.Change change) {
         Stored object = change.object();
         if (object.content() instanceof VolumeClaim claim) {
@@ -142,7 +151,8 @@ final class Volumes {
                                                     + claim.annotations().getOrDefault(VolumeNotes.STANDING, "") + " "
                                                     + claim.annotations()
                                                             .getOrDefault(VolumeNotes.POSITION, "")
-                                                            .replace('\n', ' ')));
+                                                            .replace('\n', ' ')
+                                                    + doubt(claim)));
         } else if (object.content() instanceof ReaderPod reader && !change.deleted()) {
             reader.result().ifPresent(text -> {
                 world.trace().tell("reader", reader.claim() + " " + text.replace('\n', ' '));

@@ -82,7 +82,7 @@ public final class LoadDetails {
         return new LoadDetails(appendOnlyFile, modules, snapshotFailed, other, unansweredPings, history);
     }
 
-    /** Returns when it sent the first unanswered ping to each node that it suspects or holds failed, by its own clock. */
+    /** Returns when it sent the first unanswered ping to each node that it suspects or has no link to, by its own clock. */
     public Map<NodeId, Instant> unansweredPings() {
         return unansweredPings;
     }

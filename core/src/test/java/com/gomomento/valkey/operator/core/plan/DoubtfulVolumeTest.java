@@ -36,6 +36,21 @@ class DoubtfulVolumeTest {
         assertThat(VolumeNotes.text(world.volume(primary), DOUBT)).startsWith("primary " + Scene.NOW.getEpochSecond());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "64, 60"})
+    void theDoubtMovesOnlyIfAReplicaHasReceivedMore(long moreBytes, int laterSeconds) {
+        replica.offset = 1000;
+        loseContact();
+        scene.now = scene.now.plusSeconds(51);
+        replica.downSeconds = 1;
+        replica.offset += moreBytes;
+
+        world.step();
+
+        assertThat(VolumeNotes.text(world.volume(primary), DOUBT))
+                .startsWith("primary " + Scene.NOW.plusSeconds(laterSeconds).getEpochSecond());
+    }
+
     @Test
     void aPrimaryThatOnlyTheOperatorCannotReachIsNotInDoubt() {
         primary.answers = false;

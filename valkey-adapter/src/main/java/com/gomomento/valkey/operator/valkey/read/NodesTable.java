@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
  *
  * @param self the node that answered
  * @param view all lines, including the node's own
- * @param unansweredPings the ping-sent of each node that is flagged {@code fail?} or {@code fail}
+ * @param unansweredPings the ping-sent of each node that is disconnected, or flagged {@code fail?} or {@code fail}
  */
 public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unansweredPings) {
 
@@ -103,7 +103,9 @@ public record NodesTable(NodeId self, Beliefs view, Map<NodeId, Instant> unanswe
             if (!lines.add(line)) {
                 throw new MalformedReply("CLUSTER NODES has a line twice", raw);
             }
-            if (line.member.health() != Health.OK && !pingSent.equals("0") && pingSent.length() < MOST_DIGITS) {
+            if ((line.member.health() != Health.OK || !line.member.linkUp())
+                    && !pingSent.equals("0")
+                    && pingSent.length() < MOST_DIGITS) {
                 unanswered.put(line.member.id(), Instant.ofEpochMilli(Long.parseLong(pingSent)));
             }
         }

@@ -44,7 +44,8 @@ final class TableGenerator {
         }
         Map<NodeId, Instant> unanswered = new TreeMap<>();
         for (NodeId id : ids.subList(1, ids.size())) {
-            if (Objects.requireNonNull(members.get(id)).health() != MemberBelief.Health.OK) {
+            MemberBelief peer = Objects.requireNonNull(members.get(id));
+            if (peer.health() != MemberBelief.Health.OK || !peer.linkUp()) {
                 unanswered.put(id, PING_SENT);
             }
         }

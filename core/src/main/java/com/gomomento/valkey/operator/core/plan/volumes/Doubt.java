@@ -23,13 +23,14 @@ import java.util.regex.Pattern;
  * @param since the cluster has the server's writes up to this time; 1970 if it may lack any of them
  * @param was what the operator knew the server to be then
  * @param lostAt when the operator first saw that the server's pod was deleted or had ended; 1970 until then
+ * @param offset the highest replication offset of the server's replicas at that time; 0 if none has answered
  */
-record Doubt(Instant since, Was was, Instant lostAt) {
+record Doubt(Instant since, Was was, Instant lostAt, long offset) {
 
     /** What a server was when the operator lost sight of it. */
     enum Was {
         PRIMARY,
-        /** A replica that was cut off together with most primaries, which elect it if they miss its primary. */
+        /** A replica that was lost together with its primary, whose writes it gets, or with most primaries, which may elect it. */
         CANDIDATE,
         REPLICA
     }
@@ -43,7 +44,8 @@ record Doubt(Instant since, Was was, Instant lostAt) {
     /** Servers and readers report whole seconds, so two times that are this close may be the same moment. */
     static final Duration ROUNDING = Duration.ofSeconds(1);
 
-    private static final Pattern TEXT = Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15})");
+    private static final Pattern TEXT =
+            Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15}) (\\d{1,18})");
 
     /** Returns the doubt that is noted on a volume, also if it has been cleared up since. */
     static Optional<Doubt> noted(Volume volume) {
@@ -54,16 +56,18 @@ record Doubt(Instant since, Was was, Instant lostAt) {
         return Optional.of(new Doubt(
                 Instant.ofEpochSecond(Long.parseLong(words.group(2))),
                 Was.valueOf(words.group(1).toUpperCase(Locale.ROOT)),
-                Instant.ofEpochSecond(Long.parseLong(words.group(3)))));
+                Instant.ofEpochSecond(Long.parseLong(words.group(3))),
+                Long.parseLong(words.group(4))));
     }
 
     String text() {
-        return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " " + lostAt.getEpochSecond();
+        return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " " + lostAt.getEpochSecond() + " "
+                + offset;
     }
 
     /** Returns this doubt for a cluster that has the server's writes at most up to {@code time}. */
     Doubt noLaterThan(Instant time) {
-        return time.isBefore(since) ? new Doubt(time, was, lostAt) : this;
+        return time.isBefore(since) ? new Doubt(time, was, lostAt, offset) : this;
     }
 
     /** True if a volume must be read before it may be deleted. That needs no note, so a write that Kubernetes refuses costs no data. */
@@ -123,8 +127,13 @@ record Doubt(Instant since, Was was, Instant lostAt) {
         if (candidate.isBlank()) {
             return false;
         }
+        if (candidate.led() && candidate.slots().isEmpty()) {
+            // An old primary that hears of its successor may drop its keys and stay a primary. Its file has its writes
+            // before that.
+            return later && was == Was.PRIMARY && since.isAfter(Instant.EPOCH);
+        }
         if (candidate.led()) {
-            return !candidate.slots().isEmpty() && (later || was != Was.PRIMARY);
+            return later || was != Was.PRIMARY;
         }
         if (candidate.nodes().isEmpty()) {
             // A power cut may have emptied the nodes.conf of an elected replica. A standalone server never has that

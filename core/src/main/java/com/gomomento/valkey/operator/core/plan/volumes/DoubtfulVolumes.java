@@ -132,7 +132,7 @@ final class DoubtfulVolumes {
             }
             Doubt.Was was = ServerEnds.hasLed(other.volume(), situation) ? Doubt.Was.PRIMARY : Doubt.Was.REPLICA;
             Doubt doubt = Doubt.noted(other.volume())
-                    .orElse(new Doubt(lastWrite, was, situation.now()))
+                    .orElse(new Doubt(lastWrite, was, situation.now(), 0))
                     .noLaterThan(lastWrite);
             // A successor's writes are missing from an older primary's volume, even if that was written to later.
             boolean succeeded = other.led() && other.slots().intersects(best.slots()) && other.epoch() > best.epoch();

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -46,7 +47,7 @@ final class ServerEnds {
                     .flatMap(other -> other.nodeId().map(pings::get).stream())
                     .min(Comparator.naturalOrder())
                     .ifPresent(since ->
-                            notes.put(Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Instant.EPOCH).text()));
+                            notes.put(Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Instant.EPOCH, 0).text()));
         }
     }
 
@@ -61,7 +62,7 @@ final class ServerEnds {
             return;
         }
         if (lost && Doubt.hasLostItsSlotsUnseen(volume, situation)) {
-            notes.put(Doubt.ANNOTATION, new Doubt(Instant.EPOCH, Doubt.Was.PRIMARY, situation.now()).text());
+            notes.put(Doubt.ANNOTATION, new Doubt(Instant.EPOCH, Doubt.Was.PRIMARY, situation.now(), 0).text());
             notes.put(Doubt.CLEAN, "");
             return;
         }
@@ -83,14 +84,24 @@ final class ServerEnds {
         Optional<Instant> missed = witnesses.stream()
                 .flatMap(witness -> id.flatMap(server -> missesSince(witness, server, situation)).stream())
                 .max(Comparator.naturalOrder());
-        Doubt.Was replica = missed.isPresent() && !situation.hasQuorum() ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
+        long offset = witnesses.stream()
+                .filter(witness -> id.isPresent() && witness.follows().equals(id) && witness.wasInSync())
+                .mapToLong(replica -> replica.answer().orElseThrow().offset().bytes())
+                .max()
+                .orElse(0);
+        Doubt.Was replica =
+                missed.isPresent() && isBesidePrimaries(volume, situation) ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
         // Without a witness, the present is the safe choice, because a death must not look like a loss.
-        Doubt doubt = noted.orElse(
-                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH));
+        Doubt fresh =
+                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH, offset);
+        // A replica counts anew when its link times out, so only a higher offset shows that it has heard its primary
+        // again.
+        Doubt doubt = noted.filter(early -> early.offset() == 0 || early.offset() >= offset)
+                .orElse(fresh);
         if (member.filter(last -> hasEndedBy(doubt.since(), last, situation)).isPresent()) {
             notes.put(Doubt.CLEAN, "true");
         } else if (lost && doubt.lostAt().equals(Instant.EPOCH)) {
-            notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now()).text());
+            notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now(), doubt.offset()).text());
         } else if (missed.isPresent() || VolumeNotesRule.isOutranked(volume, situation)) {
             notes.put(Doubt.ANNOTATION, doubt.text());
         }
@@ -113,6 +124,20 @@ final class ServerEnds {
                     VolumeNotes.text(new Position(server, Role.REPLICA, primary.epoch(), primary.slots())));
         }
         return line.isPresent();
+    }
+
+    /** True if most primaries are out of sight, or if the primary of a replica's volume is in doubt itself. */
+    private static boolean isBesidePrimaries(Volume volume, Situation situation) {
+        long unseen = situation.believedOwners().keySet().stream()
+                .filter(owner -> !Succession.isLive(owner, situation))
+                .count();
+        Optional<Long> epoch = VolumeNotes.position(volume).map(Position::epoch);
+        return 2 * unseen > situation.believedOwners().size()
+                || situation.cluster().volumes().own().stream()
+                        .filter(other -> other.shard().equals(volume.shard()) && !VolumeNotes.has(other, Doubt.CLEAN))
+                        .filter(other ->
+                                VolumeNotes.position(other).map(Position::epoch).equals(epoch))
+                        .anyMatch(other -> Doubt.noted(other).map(Doubt::was).equals(Optional.of(Doubt.Was.PRIMARY)));
     }
 
     /** Returns the servers whose data the shard goes on with: its primary, or until it has one, all that may take over. */

@@ -1,7 +1,10 @@
 package com.gomomento.valkey.operator.sim.check;
 
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.valkey.Server;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * S1: a process may claim slots only if no other process of its cluster owns them. In tier 1, a process whose pod is Terminating
@@ -20,7 +23,11 @@ public final class Claim extends Invariant {
      */
     private static final long LAST_LOOK_MILLIS = 150;
 
+    /** A question to a server that is cut off takes this long to time out, even if the network partition ends meanwhile. */
+    private static final long UNSEEN_MILLIS = 3_000;
+
     private final OtherOperators others;
+    private final Map<String, Long> isolatedAtMillis = new TreeMap<>();
 
     /** Checks the world that {@code truth} shows. */
     public Claim(Truth truth) {
@@ -34,6 +41,14 @@ public final class Claim extends Invariant {
     }
 
     @Override
+    public void moment() {
+        truth().machines().containers().stream()
+                .map(Machines.Container::podUid)
+                .filter(truth().machines()::isIsolated)
+                .forEach(pod -> isolatedAtMillis.put(pod, truth().timeline().nowMillis()));
+    }
+
+    @Override
     public void beforeCommand(ValkeyAction action, Server server) {
         if (!(action instanceof ValkeyAction.ClaimSlots claim)) {
             return;
@@ -44,7 +59,9 @@ public final class Claim extends Invariant {
                         && truth().isKnown(other)
                         && other.server().answers()
                         && !truth().cutOff(other)
-                        && !truth().isIsolated(other);
+                        && !truth().isIsolated(other)
+                        && isolatedAtMillis.getOrDefault(other.podUid(), Long.MIN_VALUE)
+                                < truth().timeline().nowMillis() - UNSEEN_MILLIS;
                 boolean there = truth().podStays(other) || livesOn;
                 check(
                         !there

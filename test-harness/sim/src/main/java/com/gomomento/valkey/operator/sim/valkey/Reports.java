@@ -73,7 +73,7 @@ final class Reports {
     private Map<NodeId, Instant> unansweredPings() {
         Map<NodeId, Instant> sent = new TreeMap<>();
         for (Peer peer : server.table().others()) {
-            if ((peer.suspected || peer.failed) && peer.pingedAt != Peer.NEVER) {
+            if ((peer.suspected || peer.failed || !peer.linkUp) && peer.pingedAt != Peer.NEVER) {
                 sent.put(peer.id, Timeline.BEGINNING.plusMillis(peer.pingedAt));
             }
         }

@@ -86,6 +86,23 @@ class DoubtfulVolumeTest {
     }
 
     @Test
+    void aCrashIsInDoubtAgainIfTheReplicaTurnsUpFromALongPartition() {
+        replica.answers = false;
+        primary.died("Error", 137, "");
+        world.step();
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
+        replica.answers = true;
+        replica.linkUp = false;
+        replica.downSeconds = 40;
+        world.step();
+        replacePrimary();
+
+        assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(primary));
+        assertThat(VolumeNotes.text(world.volume(primary), DOUBT))
+                .startsWith("primary " + Scene.NOW.minusSeconds(40).getEpochSecond());
+    }
+
+    @Test
     void aPrimaryThatEndsLongAfterItsReplicaHasLostItIsRead() {
         loseContact();
         primary.died("Completed", 0, "");

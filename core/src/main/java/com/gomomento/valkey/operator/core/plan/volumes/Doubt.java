@@ -38,7 +38,10 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
     /** On a volume: the {@link #text} of its doubt. */
     static final String ANNOTATION = Markers.PREFIX + "doubt";
 
-    /** On a volume: has any value once its server was seen to end in time, or a reading has found nothing that the cluster lacks. */
+    /**
+     * On a volume: {@code true} once a reading has found nothing that the cluster lacks. If its server was seen to end in time, it is the second
+     * until which the others are believed to have heard that server.
+     */
     static final String CLEAN = Markers.PREFIX + "clean-end";
 
     /** Servers and readers report whole seconds, so two times that are this close may be the same moment. */

@@ -67,9 +67,31 @@ final class ServerEnds {
             return;
         }
         boolean mayLeadNow = member.filter(Member::silent).isPresent() && (led || !situation.hasQuorum());
-        if (!(lost || mayLeadNow) || !Doubt.isOpen(volume, situation)) {
-            return;
+        if ((lost || mayLeadNow)
+                && (Doubt.isOpen(volume, situation) || (led && wasMissedBeforeItsEnd(volume, situation)))) {
+            noteDoubt(volume, notes, situation);
         }
+    }
+
+    /**
+     * True if a primary's end has seemed clean only for lack of a witness. Its replica was behind a network partition then, has turned up
+     * since, and takes over without all that the primary had written meanwhile.
+     */
+    private static boolean wasMissedBeforeItsEnd(Volume volume, Situation situation) {
+        Optional<Instant> heard = VolumeNotes.number(volume, Doubt.CLEAN).map(Instant::ofEpochSecond);
+        return heard.isPresent()
+                && lastPosition(volume, situation)
+                        .flatMap(position -> missedSince(position.id(), witnesses(volume, situation), situation))
+                        .filter(missed ->
+                                missed.plus(Doubt.ROUNDING.multipliedBy(2)).isBefore(heard.get()))
+                        .isPresent();
+    }
+
+    private static void noteDoubt(Volume volume, SortedMap<String, String> notes, Situation situation) {
+        Optional<Member> member = lastMember(volume, situation);
+        boolean lost = member.map(Member::lost).orElse(true);
+        boolean led = hasLed(volume, situation);
+        notes.put(Doubt.CLEAN, "");
         Optional<NodeId> id =
                 lastPosition(volume, situation).map(Position::id).or(() -> member.flatMap(Member::nodeId));
         List<Member> witnesses = witnesses(volume, situation);
@@ -81,9 +103,7 @@ final class ServerEnds {
         if (noted.isEmpty() && id.isPresent() && isInTouch(id.get(), volume, notes, situation)) {
             return;
         }
-        Optional<Instant> missed = witnesses.stream()
-                .flatMap(witness -> id.flatMap(server -> missesSince(witness, server, situation)).stream())
-                .max(Comparator.naturalOrder());
+        Optional<Instant> missed = id.flatMap(server -> missedSince(server, witnesses, situation));
         long offset = witnesses.stream()
                 .filter(witness -> id.isPresent() && witness.follows().equals(id) && witness.wasInSync())
                 .mapToLong(replica -> replica.answer().orElseThrow().offset().bytes())
@@ -96,10 +116,11 @@ final class ServerEnds {
                 new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH, offset);
         // A replica counts anew when its link times out, so only a higher offset shows that it has heard its primary
         // again.
-        Doubt doubt = noted.filter(early -> early.offset() == 0 || early.offset() >= offset)
+        Doubt doubt = noted.filter(early ->
+                        !VolumeNotes.has(volume, Doubt.CLEAN) && (early.offset() == 0 || early.offset() >= offset))
                 .orElse(fresh);
         if (member.filter(last -> hasEndedBy(doubt.since(), last, situation)).isPresent()) {
-            notes.put(Doubt.CLEAN, "true");
+            notes.put(Doubt.CLEAN, Long.toString(doubt.since().getEpochSecond()));
         } else if (lost && doubt.lostAt().equals(Instant.EPOCH)) {
             notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now(), doubt.offset()).text());
         } else if (missed.isPresent() || VolumeNotesRule.isOutranked(volume, situation)) {
@@ -152,13 +173,21 @@ final class ServerEnds {
                 && UnreachablePrimary.missedSeconds(replica.answer().orElseThrow()) == 0;
     }
 
-    /** A replica knows since when it has received nothing. After its promotion, only its unanswered ping is left. */
+    private static Optional<Instant> missedSince(NodeId server, List<Member> witnesses, Situation situation) {
+        return witnesses.stream()
+                .flatMap(witness -> missesSince(witness, server, situation).stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** A replica knows since when it has received nothing, until its link breaks or it is promoted. Its unanswered ping outlasts both. */
     private static Optional<Instant> missesSince(Member witness, NodeId server, Situation situation) {
         Reachable answer = witness.answer().orElseThrow();
-        if (witness.follows().equals(Optional.of(server)) && witness.wasInSync()) {
-            return Optional.of(situation.now().minusSeconds(UnreachablePrimary.missedSeconds(answer)));
+        Optional<Instant> pinged = Optional.ofNullable(answer.load().details().unansweredPings().get(server));
+        if (!witness.follows().equals(Optional.of(server)) || !witness.wasInSync()) {
+            return pinged;
         }
-        return Optional.ofNullable(answer.load().details().unansweredPings().get(server));
+        Instant received = situation.now().minusSeconds(UnreachablePrimary.missedSeconds(answer));
+        return Optional.of(pinged.filter(received::isAfter).orElse(received));
     }
 
     /** True if a kubelet has seen the server end so soon after {@code time} that it can't have taken writes in between. */

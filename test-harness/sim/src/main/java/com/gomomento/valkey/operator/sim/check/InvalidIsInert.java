@@ -109,7 +109,7 @@ public final class InvalidIsInert extends Invariant {
     /** Returns the servers of a cluster's name that have a pod or a volume, whether they run or not. */
     private List<Roster.Instance> holders(Stored cluster) {
         return truth().roster().all().stream()
-                .filter(process -> process.clusterUid().equals(cluster.uid()) && truth().podExists(process)
+                .filter(process -> (process.clusterUid().equals(cluster.uid()) && truth().podExists(process))
                         || claim(process)
                                 .filter(claim -> claim.claim()
                                         .cluster()

@@ -58,8 +58,8 @@ public final class NoSilentLoss extends Invariant {
 
     private final Map<String, Long> reportedAtMillis = new TreeMap<>();
 
-    /** When a primary last had a replica that received its writes. */
-    private final Map<Roster.Instance, Long> heardAtMillis = new HashMap<>();
+    /** For each primary, when each of its replicas last received its writes. */
+    private final Map<Roster.Instance, Map<Server, Long>> heardAtMillis = new HashMap<>();
 
     /** Primaries that ended by themselves, before another server had taken their slots. */
     private final Set<Roster.Instance> crashed = new HashSet<>();
@@ -132,9 +132,12 @@ public final class NoSilentLoss extends Invariant {
             }
             List<Roster.Instance> servers = truth().roster().existing(cluster.uid());
             for (Roster.Instance primary : servers) {
-                if (servers.stream().anyMatch(other -> receives(other.server(), primary.server()))) {
-                    heardAtMillis.put(primary, now());
-                }
+                servers.stream()
+                        .map(Roster.Instance::server)
+                        .filter(other -> receives(other, primary.server()))
+                        .forEach(replica -> heardAtMillis
+                                .computeIfAbsent(primary, _ -> new HashMap<>())
+                                .put(replica, now()));
             }
         }
         for (Stored claim : truth().api().list(Kind.CLAIM)) {
@@ -220,10 +223,16 @@ public final class NoSilentLoss extends Invariant {
     }
 
     private boolean isOfOrdinaryCrash(Write write) {
-        Long heard = heardAtMillis.get(write.server());
-        return heard != null
-                && write.atMillis() >= heard - LAST_WRITES_MILLIS
-                && (write.atMillis() <= heard + LAST_WRITES_MILLIS || crashed.contains(write.server()));
+        Map<Server, Long> heard = heardAtMillis.getOrDefault(write.server(), Map.of());
+        long last = heard.values().stream().mapToLong(Long::longValue).max().orElse(Long.MAX_VALUE);
+        if (crashed.contains(write.server()) && write.atMillis() >= last - LAST_WRITES_MILLIS) {
+            return true;
+        }
+        // The replica that takes over need not be the one that was in contact longest.
+        return heard.entrySet().stream()
+                .filter(contact ->
+                        contact.getValue() == last || contact.getKey().successions() > 0)
+                .anyMatch(contact -> Math.abs(write.atMillis() - contact.getValue()) <= LAST_WRITES_MILLIS);
     }
 
     /** One fault must not ask for a person unless it has cost a write. */

@@ -182,7 +182,8 @@ final class ServerEnds {
     /** A replica knows since when it has received nothing, until its link breaks or it is promoted. Its unanswered ping outlasts both. */
     private static Optional<Instant> missesSince(Member witness, NodeId server, Situation situation) {
         Reachable answer = witness.answer().orElseThrow();
-        Optional<Instant> pinged = Optional.ofNullable(answer.load().details().unansweredPings().get(server));
+        Optional<Instant> pinged =
+                Optional.ofNullable(answer.load().details().unansweredPings().get(server));
         if (!witness.follows().equals(Optional.of(server)) || !witness.wasInSync()) {
             return pinged;
         }

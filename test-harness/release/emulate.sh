@@ -9,7 +9,7 @@ archive=$1 root=$2
 mkdir "$root"
 echo $$ >"$root/pid"
 unpack_image "$archive" "$root"
-cp "$(command -v qemu-aarch64-static)" "$root/qemu"
+cp "$(command -v qemu-aarch64)" "$root/qemu"
 install -m 644 "$KUBECONFIG" "$root/kubeconfig"
 export KUBECONFIG=/kubeconfig RUST_LOG=info
 exec_image "$archive" "$root" /qemu

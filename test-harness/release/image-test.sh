@@ -110,7 +110,7 @@ while [ $# -gt 0 ]; do
     esac
     shift 2
 done
-[ ${#emulator[@]} = 0 ] || cp "$(command -v "qemu-$cpu-static")" "$root/qemu"
+[ ${#emulator[@]} = 0 ] || cp "$(command -v "qemu-$cpu")" "$root/qemu"
 check "it starts with its AOT cache on ${emulator[2]:-this CPU}" starts "${emulator[@]}"
 # The usual entry point follows these words, and the operator ignores its arguments.
 check "it starts with the settings for a large fleet" starts "${emulator[@]}" /opt/java/bin/java @/opt/valkey-operator/large-fleet.args

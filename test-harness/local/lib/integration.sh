@@ -75,7 +75,7 @@ build_all() {
 
 # Maven for tests that run beside others: it compiles nothing. The phase "compile" is there all the same, because Maven otherwise
 # looks for installed jars of the other modules.
-MAVEN_BUILT=(env "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$ROOT/dev" maven -am
+MAVEN_BUILT=("$ROOT/dev" maven -am
     -Dmaven.main.skip -Dmaven.resources.skip -Dspotless.check.skip -Denforcer.skip compile)
 
 # maven_tests EXECUTION REPORTS ARGUMENT...: sets MAVEN_TESTS to the command that runs this execution of test-harness/pom.xml.

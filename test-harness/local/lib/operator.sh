@@ -150,7 +150,9 @@ tidy_images() {
 # maven ARGUMENT...: quiet but for errors, in the JDK that the formatter and the compiler plug-ins need. It is ended
 # after two hours, unless the caller lifts that limit with VALKEY_OPERATOR_MAVEN_SECONDS=0.
 maven() {
-    (cd "$ROOT" && MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \
+    # Compilers and tests have their own JVMs. Maven's optimising JIT and a concurrent collector would only take time from them.
+    local options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+    (cd "$ROOT" && MAVEN_OPTS="${options[*]} ${MAVEN_OPTS:-}" \
         timeout --foreground "${VALKEY_OPERATOR_MAVEN_SECONDS:-7200}" mvn -B -ntp "$@" 9>&-)
 }
 

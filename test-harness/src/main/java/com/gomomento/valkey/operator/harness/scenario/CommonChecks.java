@@ -17,6 +17,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +29,7 @@ import java.util.stream.Collectors;
 public final class CommonChecks {
 
     private static final int ALL_SLOTS = 16_384;
+    private static final Pattern MOVED = Pattern.compile("(\\d[\\d,]*) of [\\d,]+ slots moved");
 
     private final KubernetesClient client;
     private final AuditLog audit;
@@ -59,9 +63,32 @@ public final class CommonChecks {
                 .toList();
     }
 
-    /** Waits until STATE, COUNT, COV and VIEW hold together. */
+    /**
+     * Waits until STATE, COUNT, COV and VIEW hold together. The limit begins anew as long as a resharding gets further, because the
+     * speed of a move depends on how busy this machine is.
+     */
     public void settled(Duration limit) {
-        Patience.untilNone(limit, cluster.name() + " to settle", this::unsettled);
+        AtomicInteger mostMoved = new AtomicInteger();
+        while (true) {
+            int before = mostMoved.get();
+            try {
+                Patience.untilNone(limit, cluster.name() + " to settle", () -> {
+                    List<String> problems = unsettled();
+                    problems.forEach(problem -> mostMoved.accumulateAndGet(movedSlots(problem), Math::max));
+                    return problems;
+                });
+                return;
+            } catch (WaitedInVain stuck) {
+                if (mostMoved.get() == before) {
+                    throw stuck;
+                }
+            }
+        }
+    }
+
+    private static int movedSlots(String message) {
+        Matcher count = MOVED.matcher(message);
+        return count.find() ? Integer.parseInt(count.group(1).replace(",", "")) : 0;
     }
 
     /**

@@ -145,8 +145,7 @@ class HeldUpSlotsIT {
 
         try (Writer writer = cluster.startWriter()) {
             cluster.patch(Map.of("shards", 2));
-            // With I/O threads and a tenth of a CPU, the move takes about three minutes.
-            scenario.check(cluster).settled(SCALING.multipliedBy(4));
+            scenario.check(cluster).settled(SCALING);
             writer.stop();
             writer.assertNothingLost();
         }

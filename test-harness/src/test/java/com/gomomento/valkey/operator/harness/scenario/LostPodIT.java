@@ -7,9 +7,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** However a pod ends, another one takes its place under a new name, and the data that had a copy stays. */
@@ -130,36 +131,32 @@ class LostPodIT {
     void serverThatDiesAgainAndAgain(Scenario scenario) {
         ValkeyClusterHandle cluster = scenario.formed("shop", 3, 1);
         String primary = cluster.member(0, true).getMetadata().getName();
-        Set<String> before = scenario.history().podNames();
-        Set<String> killed = new TreeSet<>();
-        long mostDead = 0;
-        String crashing = "";
+        List<String> killed = new ArrayList<>();
+        Pod replica = cluster.member(0, false);
         try (Writer writer = cluster.startWriter()) {
-            long end = System.nanoTime() + Duration.ofSeconds(45).toNanos();
-            while (System.nanoTime() < end) {
-                for (Pod pod : cluster.livePods()) {
-                    String name = pod.getMetadata().getName();
-                    if (ValkeyClusterHandle.shardOf(pod) == 0 && !name.equals(primary) && killed.add(name)) {
-                        Patience.pause(Duration.ofSeconds(2));
-                        scenario.faults().kill(pod);
-                    }
-                }
-                mostDead = Math.max(
-                        mostDead,
-                        cluster.pods().stream().filter(LostPodIT::isDead).count());
-                String message = cluster.view().message();
-                crashing = message.contains("soon after its start") ? message : crashing;
-                Patience.pause(Duration.ofMillis(250));
+            // The first replica may be too old to count as a crash. Then the third death is the second in a row.
+            for (int leastSeconds : List.of(0, 0, 2, 4, 8)) {
+                Patience.pause(Duration.ofSeconds(2));
+                Instant death = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+                killed.add(replica.getMetadata().getName());
+                scenario.faults().kill(replica);
+                replica = Patience.untilFound(HEALING, "the next replica", () -> {
+                    assertThat(cluster.pods()).filteredOn(LostPodIT::isDead).hasSizeLessThanOrEqualTo(2);
+                    return cluster.livePods().stream()
+                            .filter(pod -> ValkeyClusterHandle.shardOf(pod) == 0)
+                            .filter(pod -> !pod.getMetadata().getName().equals(primary))
+                            .filter(pod -> !killed.contains(pod.getMetadata().getName()))
+                            .findFirst();
+                });
+                assertThat(Instant.parse(replica.getMetadata().getCreationTimestamp()))
+                        .as("the delay doubles with each death")
+                        .isAfterOrEqualTo(death.plusSeconds(leastSeconds));
             }
             assertThat(writer.failures()).as("shards with a primary serve on").isEmpty();
         }
-        assertThat(crashing).as("the message names the node that dies").containsAnyOf(killed.toArray(new String[0]));
-        assertThat(mostDead).as("dead pods at a time").isLessThanOrEqualTo(2);
-        Set<String> made = scenario.history().podNames();
-        made.removeAll(before);
-        assertThat(made)
-                .as("with doubled delays, 45 s have room for five or so")
-                .hasSizeBetween(3, 7);
+        assertThat(scenario.history().statuses("shop"))
+                .extracting(ClusterView::message)
+                .anyMatch(message -> message.contains(killed.getLast() + " of shard 0 crashed soon after its start"));
         scenario.check(cluster).settled(HEALING.plusSeconds(60));
     }
 

@@ -6,6 +6,8 @@ import static com.gomomento.valkey.operator.core.plan.VolumeScene.only;
 import static com.gomomento.valkey.operator.core.plan.VolumeScene.volumeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.scene.Scene;
@@ -49,6 +51,29 @@ class DoubtfulVolumeTest {
 
         assertThat(VolumeNotes.text(world.volume(primary), DOUBT))
                 .startsWith("primary " + Scene.NOW.plusSeconds(laterSeconds).getEpochSecond());
+    }
+
+    /** Both pods were out of sight, so the doubt began when the primary's pod was deleted. The replica turns up 20 s later. */
+    @ParameterizedTest
+    @CsvSource({"true, 1, 19", "false, 1, 0", "false, 50, -30"})
+    void aLateWitnessMovesTheDoubtForwardOnlyFromTheSameKubernetesNode(boolean same, int missed, int since) {
+        primary.machine = "worker-1";
+        replica.machine = same ? "worker-1" : "worker-2";
+        world.step();
+        primary.answers = false;
+        primary.terminating = true;
+        replica.answers = false;
+        world.step();
+        replica.answers = true;
+        replica.linkUp = false;
+        replica.offset = 1000;
+        replica.downSeconds = missed;
+        scene.now = scene.now.plusSeconds(20);
+
+        world.step();
+
+        assertThat(VolumeNotes.text(world.volume(primary), DOUBT))
+                .startsWith("primary " + Scene.NOW.plusSeconds(since).getEpochSecond());
     }
 
     @Test
@@ -209,6 +234,85 @@ class DoubtfulVolumeTest {
         assertThat(only(VolumeAction.Read.class, plan))
                 .extracting(read -> read.volume().name())
                 .containsExactly(volumeOf(replica));
+    }
+
+    /** The replica catches up when the network partition ends, so its files are newer than its doubt. */
+    @ParameterizedTest
+    @CsvSource({"REPLICA, false", "PRIMARY, true"})
+    void aReplicaWhosePrimaryServesOnIsKeptOnlyIfItWasElected(Role role, boolean kept) {
+        doubtAsCandidate();
+        scene.replicas = 0;
+        scene.nodes.removeIf(node -> node.ordinal > 0);
+        world.step();
+        read(replica, files -> {
+            files.stoodAt(role, primary.epoch, primary.slots);
+            files.writtenAt = Scene.NOW;
+        });
+
+        assertThat(world.step().status().loss().isPresent()).isEqualTo(kept);
+        assertThat(deletedVolumes(world.step()).contains(volumeOf(replica))).isEqualTo(!kept);
+    }
+
+    @Test
+    void aReplicaHasNothingMoreThanThePrimaryFromWhoseVolumeTheShardStarts() {
+        doubtAsCandidate();
+        world.kill(List.of(primary, replica));
+        read(primary, files -> files.writtenAt = Scene.NOW);
+        read(replica, files -> files.writtenAt = Scene.NOW);
+
+        assertThat(VolumeScene.startedVolumes(world.step())).containsExactly(volumeOf(primary));
+        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
+                .isTrue();
+    }
+
+    @Test
+    void aDeadPrimaryCausesNoReportIfItsShardIsRemovedBeforeItsVolumeIsRead() {
+        loseContact();
+        replacePrimary();
+        world.step();
+        scene.node(1, 0).slots = scene.node(1, 0).slots.plus(replica.slots);
+        replica.slots = SlotSet.EMPTY;
+        world.step();
+        read(primary, files -> files.writtenAt = Scene.NOW);
+
+        assertThat(world.step().status().loss()).isEmpty();
+        assertThat(deletedVolumes(world.step())).contains(volumeOf(primary));
+    }
+
+    private void doubtAsCandidate() {
+        long now = Scene.NOW.getEpochSecond();
+        world.change(replica, volume -> volume.notes.put(DOUBT, "candidate " + (now - 40) + " " + (now - 20) + " 0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, false", "true, true, true", "false, false, true"})
+    void aServerThatOnlyTheMoverCouldWriteToIsNotInDoubt(boolean closed, boolean opened, boolean read) {
+        world.refill(primary);
+        world.access = ExposedPlans.usersOn(closed ? List.of(primary.name) : List.of());
+        world.step();
+        if (opened) {
+            scene.told = Optional.empty();
+        }
+        loseContact();
+        replacePrimary();
+        world.step();
+
+        assertThat(deletedVolumes(world.step()).contains(volumeOf(primary))).isEqualTo(!read);
+    }
+
+    /** The status takes no new loss while a restore replaces all keys. */
+    @Test
+    void writesThatAreFoundDuringARestoreAreReportedAfterIt() {
+        loseContact();
+        replacePrimary();
+        world.step();
+        scene.told = Optional.of(scene.statusWith(Fill.begin(MoverUser.RESTORE, Optional.empty(), 0)));
+        read(primary, files -> files.writtenAt = Scene.NOW.plusSeconds(9));
+        assertThat(deletedVolumes(world.step())).doesNotContain(volumeOf(primary));
+
+        scene.told = Optional.empty();
+
+        assertThat(world.step().status().loss().orElse("")).contains("volume " + volumeOf(primary) + " is kept");
     }
 
     @Test

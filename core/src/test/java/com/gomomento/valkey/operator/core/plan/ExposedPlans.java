@@ -35,14 +35,18 @@ final class ExposedPlans {
                 true,
                 Optional.of(CLOSED),
                 OptionalInt.of(1));
-        AccessReport access = new AccessReport(
+        return plan(
+                scene, reach, objects, new Observation(view, input.observation().reports(), usersOn(proven)));
+    }
+
+    /** Returns the report that these servers have the stored users. */
+    static AccessReport usersOn(List<NodeName> proven) {
+        return new AccessReport(
                 Optional.of(new AccessReport.Users(Optional.of(CLOSED), proven)),
                 Optional.empty(),
                 List.of(),
                 List.of(),
                 List.of());
-        return plan(
-                scene, reach, objects, new Observation(view, input.observation().reports(), access));
     }
 
     /** Returns the plan with the scene's own users. */

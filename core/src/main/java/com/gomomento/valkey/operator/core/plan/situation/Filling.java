@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.situation;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
+import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import java.util.Optional;
@@ -83,6 +84,11 @@ public final class Filling {
 
     /** True if a member's shard is closed to clients. */
     public static boolean closes(Member member, Situation situation) {
-        return of(situation).filter(fill -> fill.closes(member.shard())).isPresent();
+        return closes(member.shard(), situation);
+    }
+
+    /** True if a shard is closed to clients. */
+    public static boolean closes(ShardId shard, Situation situation) {
+        return of(situation).filter(fill -> fill.closes(shard)).isPresent();
     }
 }

@@ -73,6 +73,22 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
         return time.isBefore(since) ? new Doubt(time, was, lostAt, offset) : this;
     }
 
+    /**
+     * Returns this doubt, or {@code fresh} if that is better founded. When its link breaks or times out, a replica starts its count of silent
+     * seconds again, although it has heard nothing. So a later time needs proof, which is usually an offset that has grown.
+     *
+     * @param sameMachine true if the replicas run on the server's Kubernetes node, so that no network partition was between them
+     */
+    Doubt updatedBy(Doubt fresh, boolean sameMachine) {
+        boolean credible = offset > 0 || sameMachine || fresh.since.isBefore(since);
+        return fresh.offset > offset && credible ? fresh : this;
+    }
+
+    /** Returns the doubt that is left once the cluster has all that a replica can have got from its primary. It may still have been elected. */
+    Doubt withoutWritesOfItsPrimary() {
+        return was == Was.CANDIDATE ? new Doubt(since, Was.REPLICA, lostAt, offset) : this;
+    }
+
     /** True if a volume must be read before it may be deleted. That needs no note, so a write that Kubernetes refuses costs no data. */
     static boolean isOpen(Volume volume, Situation situation) {
         if (!volume.bound() || VolumeNotes.has(volume, VolumeNotesRule.BLANK)) {
@@ -84,11 +100,13 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
 
     /**
      * True if other shards serve the slots that a primary had until its end, and no doubt says so yet. A resharding would have emptied its
-     * note first. So somebody has made a server of another shard follow it, and that server may have taken over without any of its data.
+     * note first, and a successor in its own shard would have superseded it. So somebody has made a server of another shard follow it, and
+     * that server may have taken over without any of its data.
      */
     static boolean hasLostItsSlotsUnseen(Volume volume, Situation situation) {
         return situation.cluster().servedSlots().equals(SlotSet.ALL)
                 && VolumeNotesRule.owner(volume, situation).isEmpty()
+                && VolumeNotes.standing(volume) != VolumeNotes.Standing.SUPERSEDED
                 && VolumeNotes.position(volume)
                         .filter(noted ->
                                 noted.role() == Role.PRIMARY && !noted.slots().isEmpty())
@@ -113,14 +131,20 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
         if (noted.get().role() == Role.PRIMARY || VolumeNotes.standing(volume) == VolumeNotes.Standing.HEIR) {
             return true;
         }
-        // No standalone replica takes over by itself. In a sharded cluster, most primaries must have voted for it. If
-        // they are in
-        // sight and its primary still has the same epoch, they have not.
-        boolean electable = !situation.hasQuorum()
-                || owner.filter(primary -> primary.self().orElseThrow().epoch().value()
-                                == noted.get().epoch())
-                        .isEmpty();
-        return electable && !situation.spec().isStandalone();
+        // No standalone replica takes over by itself.
+        return !situation.spec().isStandalone() && !hasPrimaryThatServesOn(volume, situation);
+    }
+
+    /**
+     * True if the primary that a replica has followed still leads its shard. The replica would have needed the votes of most primaries to
+     * replace it. They are in sight, and the shard's epoch is the same, so they have not voted.
+     */
+    static boolean hasPrimaryThatServesOn(Volume volume, Situation situation) {
+        Optional<Long> epoch = VolumeNotesRule.owner(volume, situation)
+                .map(primary -> primary.self().orElseThrow().epoch().value());
+        return situation.hasQuorum()
+                && epoch.isPresent()
+                && epoch.equals(ServerEnds.lastPosition(volume, situation).map(Position::epoch));
     }
 
     /** True if a volume's files show a promotion that the note lacks, or a primary's writes after {@link #since}. It must have been read. */
@@ -131,22 +155,21 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
             return false;
         }
         if (candidate.led() && candidate.slots().isEmpty()) {
-            // An old primary that hears of its successor may drop its keys and stay a primary. Its file has its writes
-            // before that.
+            // An old primary that hears of its successor may drop its keys and stay a primary.
+            // Its append-only file still has the writes from before.
             return later && was == Was.PRIMARY && since.isAfter(Instant.EPOCH);
         }
         if (candidate.led()) {
             return later || was != Was.PRIMARY;
         }
         if (candidate.nodes().isEmpty()) {
-            // A power cut may have emptied the nodes.conf of an elected replica. A standalone server never has that
-            // file.
+            // A power cut may have emptied the nodes.conf of an elected replica.
+            // A standalone server never has that file.
             return later && (was == Was.PRIMARY || !situation.spec().isStandalone());
         }
-        // When a partition ends, an old primary becomes a replica at once, and its kubelet may end it at any moment
-        // after that.
-        // Its files have its own writes until a full sync has replaced their base. An earlier base is from its own
-        // rewrite.
+        // When a network partition ends, an old primary becomes a replica at once. Its kubelet may end it at any moment
+        // after that. Its files have its own writes until a full sync has replaced their base. A base from before the
+        // loss of its pod is from its own rewrite.
         return later
                 && was != Was.REPLICA
                 && !(candidate.isComplete() && !files.baseWrittenAt().isBefore(lostAt));

@@ -134,6 +134,9 @@ final class DoubtfulVolumes {
             Doubt doubt = Doubt.noted(other.volume())
                     .orElse(new Doubt(lastWrite, was, situation.now(), 0))
                     .noLaterThan(lastWrite);
+            if (best.led() && other.epoch() == best.epoch() && !electedUnseen) {
+                doubt = doubt.withoutWritesOfItsPrimary();
+            }
             // A successor's writes are missing from an older primary's volume, even if that was written to later.
             boolean succeeded = other.led() && other.slots().intersects(best.slots()) && other.epoch() > best.epoch();
             if (succeeded

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
@@ -121,6 +122,9 @@ public final class RetireVolumesRule implements Rule.Repair {
                             + " may have writes that the cluster lacks, and stays until it can be read (" + why
                             + "); to give it up: kubectl delete pvc -n "
                             + situation.metadata().key().namespace() + " " + volume.name()));
+        } else if (Filling.replacesAllKeys(situation)) {
+            // The status takes no new loss meanwhile, and a volume is reported only in the step that skips it.
+            draft.waitUntil("the cluster is open to clients");
         } else if (!situation.spec().paused()) {
             // A paused cluster gets no note, so each plan would report the loss anew.
             SkippedVolumes.note(volume, draft);
@@ -158,6 +162,11 @@ public final class RetireVolumesRule implements Rule.Repair {
             return drained ? Optional.empty() : Optional.of("other shards serve all slots");
         }
         Member owner = shard.owner().get();
+        if (owner.outlivesPod() && situation.cluster().volumes().user(volume).isPresent()) {
+            // Both pods are deleted, and both servers may still run. If the primary ends first, the other server takes
+            // over, and its volume gets the newest writes.
+            return Optional.of(owner.name() + " has a successor");
+        }
         if (!VolumeNotesRule.isOutranked(volume, situation) || !ViewAgreement.slotsAgreed(owner, situation)) {
             return Optional.of(owner.name() + " is known to have newer data than volume " + volume.name());
         }

@@ -5,8 +5,10 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
 import com.gomomento.valkey.operator.core.observe.NodeReport.Reachable;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
@@ -24,14 +26,21 @@ import java.util.SortedMap;
 /** Notes on a volume whether its server has ended in sight, or since when it may have taken writes that no other server has. */
 final class ServerEnds {
 
+    /** On a volume: has any value while its server is closed to clients for a restore, an import or a refill. */
+    private static final String CLOSED = Markers.PREFIX + "closed";
+
     private ServerEnds() {}
 
     /** Adds the notes for a volume whose server is a live member. */
     static void noteLive(Member member, Volume volume, SortedMap<String, String> notes, Situation situation) {
         notes.put(Doubt.CLEAN, "");
         notes.put(DoubtfulVolumes.FAILED_READING, "");
-        // An answer alone settles nothing. After a partition, a replaced primary answers before it hears of its
-        // successor.
+        if (!Filling.closes(member, situation)) {
+            notes.put(CLOSED, "");
+        } else if (Filling.hasUsers(member, situation) && Doubt.noted(volume).isEmpty()) {
+            notes.put(CLOSED, "true");
+        }
+        // An answer alone settles nothing, because a replaced primary answers before it hears of its successor.
         List<Member> shard = situation.shardOf(member).standing();
         boolean joined = shard.stream().anyMatch(other -> other.inSyncWith(member) || member.inSyncWith(other));
         boolean alone = member.ownsSlots() && !member.outlivesPod() && shard.size() == 1 && situation.hasQuorum();
@@ -64,6 +73,13 @@ final class ServerEnds {
         if (lost && Doubt.hasLostItsSlotsUnseen(volume, situation)) {
             notes.put(Doubt.ANNOTATION, new Doubt(Instant.EPOCH, Doubt.Was.PRIMARY, situation.now(), 0).text());
             notes.put(Doubt.CLEAN, "");
+            return;
+        }
+        if (!Filling.closes(volume.shard(), situation)) {
+            notes.put(CLOSED, "");
+        } else if (lost && VolumeNotes.has(volume, CLOSED)) {
+            // Only the mover can have written to it since, and the mover begins anew with the next primary.
+            notes.put(Doubt.CLEAN, "true");
             return;
         }
         boolean mayLeadNow = member.filter(Member::silent).isPresent() && (led || !situation.hasQuorum());
@@ -104,8 +120,10 @@ final class ServerEnds {
             return;
         }
         Optional<Instant> missed = id.flatMap(server -> missedSince(server, witnesses, situation));
-        long offset = witnesses.stream()
+        List<Member> replicas = witnesses.stream()
                 .filter(witness -> id.isPresent() && witness.follows().equals(id) && witness.wasInSync())
+                .toList();
+        long offset = replicas.stream()
                 .mapToLong(replica -> replica.answer().orElseThrow().offset().bytes())
                 .max()
                 .orElse(0);
@@ -114,12 +132,14 @@ final class ServerEnds {
         // Without a witness, the present is the safe choice, because a death must not look like a loss.
         Doubt fresh =
                 new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH, offset);
-        // A replica counts anew when its link times out, so only a higher offset shows that it has heard its primary
-        // again.
-        Doubt doubt = noted.filter(early ->
-                        !VolumeNotes.has(volume, Doubt.CLEAN) && (early.offset() == 0 || early.offset() >= offset))
-                .orElse(fresh);
-        if (member.filter(last -> hasEndedBy(doubt.since(), last, situation)).isPresent()) {
+        boolean besideIt = replicas.stream().allMatch(its -> its.machine().equals(LastPod.machine(volume, situation)));
+        Doubt doubt = noted.isPresent() && !VolumeNotes.has(volume, Doubt.CLEAN)
+                ? noted.get().updatedBy(fresh, besideIt)
+                : fresh;
+        if (Doubt.hasPrimaryThatServesOn(volume, situation)) {
+            doubt = doubt.withoutWritesOfItsPrimary();
+        }
+        if (member.isPresent() && hasEndedBy(doubt.since(), member.get(), situation)) {
             notes.put(Doubt.CLEAN, Long.toString(doubt.since().getEpochSecond()));
         } else if (lost && doubt.lostAt().equals(Instant.EPOCH)) {
             notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now(), doubt.offset()).text());

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -44,6 +45,9 @@ public final class NoSilentLoss extends Invariant {
         boolean keptByOperator;
         boolean skippedByUser;
 
+        /** Its last writes came from its successor. The files look the same if they came from clients that had waited for the thaw. */
+        boolean followedAfterFreeze;
+
         Fate(Stored claim) {
             this.cluster = claim.claim().cluster();
             this.claim = claim.key().name();
@@ -56,13 +60,18 @@ public final class NoSilentLoss extends Invariant {
     /** By the name of the cluster, because volumes outlive it, and then by version. */
     private final Map<String, Map<Long, Write>> writes = new TreeMap<>();
 
+    /** The writes from before a restore that no primary had when the mover deleted its keys. Nobody owes them, but they may be kept. */
+    private final Map<String, Map<Long, Write>> lostBeforeRestore = new TreeMap<>();
+
     private final Map<String, Long> reportedAtMillis = new TreeMap<>();
 
     /** For each primary, when each of its replicas last received its writes. */
     private final Map<Roster.Instance, Map<Server, Long>> heardAtMillis = new HashMap<>();
 
-    /** Primaries that ended by themselves, before another server had taken their slots. */
-    private final Set<Roster.Instance> crashed = new HashSet<>();
+    /** When primaries ended by themselves, before another server had taken their slots. */
+    private final Map<Roster.Instance, Long> crashedAtMillis = new HashMap<>();
+
+    private final Set<Roster.Instance> replacedWhileFrozen = new HashSet<>();
 
     /** Checks the world that {@code truth} and {@code volumes} show. */
     public NoSilentLoss(Truth truth, PersistentVolumes volumes) {
@@ -72,8 +81,21 @@ public final class NoSilentLoss extends Invariant {
 
     /** A server has acknowledged a version of the key {@code slot << 32 | key}, which had the version {@code replaced} there. */
     public void acknowledged(String cluster, Roster.Instance server, long key, long version, long replaced) {
-        writes.computeIfAbsent(cluster, _ -> new TreeMap<>())
-                .put(version, new Write(server, key, version, replaced, now()));
+        of(writes, cluster).put(version, new Write(server, key, version, replaced, now()));
+    }
+
+    private static Map<Long, Write> of(Map<String, Map<Long, Write>> byCluster, String cluster) {
+        return byCluster.computeIfAbsent(cluster, _ -> new TreeMap<>());
+    }
+
+    @Override
+    public void filling(Roster.Instance instance, boolean flush) {
+        if (flush) {
+            truth().clusters().stream()
+                    .filter(cluster -> cluster.uid().equals(instance.clusterUid()))
+                    .forEach(cluster -> removeServed(
+                            instance, of(lostBeforeRestore, cluster.key().name())));
+        }
     }
 
     @Override
@@ -109,14 +131,20 @@ public final class NoSilentLoss extends Invariant {
 
     @Override
     public void ending(Roster.Instance instance) {
-        boolean replaced = truth().roster().existing(instance.clusterUid()).stream()
-                .anyMatch(other -> !other.equals(instance)
-                        && other.server()
-                                .ownSlots()
-                                .intersects(instance.server().ownSlots()));
-        if (truth().podStays(instance) && !replaced) {
-            crashed.add(instance);
+        if (truth().podStays(instance) && !isReplaced(instance)) {
+            crashedAtMillis.put(instance, now());
         }
+        if (replacedWhileFrozen.contains(instance)
+                && instance.server().ownSlots().isEmpty()) {
+            instance.disk().map(fates::get).ifPresent(fate -> fate.followedAfterFreeze = true);
+        }
+    }
+
+    private boolean isReplaced(Roster.Instance primary) {
+        SlotSet slots = primary.server().ownSlots();
+        return truth().roster().existing(primary.clusterUid()).stream()
+                .anyMatch(other ->
+                        !other.equals(primary) && other.server().ownSlots().intersects(slots));
     }
 
     @Override
@@ -128,10 +156,15 @@ public final class NoSilentLoss extends Invariant {
                 reportedAtMillis.put(cluster.key().name(), now());
             }
             if (RestoredOnce.isUnderWay(cluster)) {
-                writes.remove(cluster.key().name());
+                Map<Long, Write> replaced = of(writes, cluster.key().name());
+                of(lostBeforeRestore, cluster.key().name()).putAll(replaced);
+                replaced.clear();
             }
             List<Roster.Instance> servers = truth().roster().existing(cluster.uid());
             for (Roster.Instance primary : servers) {
+                if (!primary.server().answers() && isReplaced(primary)) {
+                    replacedWhileFrozen.add(primary);
+                }
                 servers.stream()
                         .map(Roster.Instance::server)
                         .filter(other -> receives(other, primary.server()))
@@ -178,11 +211,13 @@ public final class NoSilentLoss extends Invariant {
 
     private Map<Long, Write> lost(Stored cluster) {
         Map<Long, Write> lost = new TreeMap<>(writes.getOrDefault(cluster.key().name(), Map.of()));
-        for (Roster.Instance owner : truth().roster().existing(cluster.uid())) {
-            served(owner.server())
-                    .forEach((key, version) -> path(key, version, lost).forEach(write -> lost.remove(write.version())));
-        }
+        truth().roster().existing(cluster.uid()).forEach(owner -> removeServed(owner, lost));
         return lost;
+    }
+
+    private static void removeServed(Roster.Instance owner, Map<Long, Write> among) {
+        served(owner.server())
+                .forEach((key, version) -> path(key, version, among).forEach(write -> among.remove(write.version())));
     }
 
     private static List<Write> onDisk(Disk disk, Map<Long, Write> lost) {
@@ -225,7 +260,7 @@ public final class NoSilentLoss extends Invariant {
     private boolean isOfOrdinaryCrash(Write write) {
         Map<Server, Long> heard = heardAtMillis.getOrDefault(write.server(), Map.of());
         long last = heard.values().stream().mapToLong(Long::longValue).max().orElse(Long.MAX_VALUE);
-        if (crashed.contains(write.server()) && write.atMillis() >= last - LAST_WRITES_MILLIS) {
+        if (write.atMillis() >= crashedAtMillis.getOrDefault(write.server(), Long.MAX_VALUE) - LAST_WRITES_MILLIS) {
             return true;
         }
         // The replica that takes over need not be the one that was in contact longest.
@@ -236,11 +271,10 @@ public final class NoSilentLoss extends Invariant {
     }
 
     /** One fault must not ask for a person unless it has cost a write. */
-    private void checkNoFalseAlarm(Fate fate, Disk disk, Map<Long, Write> lost) {
-        if (truth().tier() == Tier.ONE
-                && fate.keptByOperator
-                && !fate.skippedByUser
-                && writes.containsKey(fate.cluster)) {
+    private void checkNoFalseAlarm(Fate fate, Disk disk, Map<Long, Write> owed) {
+        if (truth().tier() == Tier.ONE && fate.keptByOperator && !fate.skippedByUser && !fate.followedAfterFreeze) {
+            Map<Long, Write> lost = new TreeMap<>(owed);
+            lost.putAll(of(lostBeforeRestore, fate.cluster));
             check(
                     !onDisk(disk, lost).isEmpty()
                             || lost.values().stream()

@@ -98,6 +98,29 @@ class LostMachineIT {
         canaries.assertAll();
     }
 
+    /** Its successor has no link to it until the full sync is over, which must not count as a sign of its end. */
+    @Test
+    void aStandaloneServerOutlivesItsPod(Scenario scenario) throws IOException {
+        Standalone jobs = Standalone.formed(scenario, scenario.plainConfig(), 0);
+        Pod only = jobs.primary();
+        jobs.call(only.getStatus().getPodIP(), "SET", "kept", "yes");
+        Machines machines = scenario.bench().machines();
+
+        machines.freezeKubelet(only.getSpec().getNodeName());
+        try {
+            scenario.faults().deleteAtOnce(only);
+            jobs.cluster().awaitEvent("FailedOver", HEALING);
+        } finally {
+            machines.thawKubelet(only.getSpec().getNodeName());
+        }
+
+        jobs.settled();
+        assertThat(jobs.call(jobs.primary().getStatus().getPodIP(), "GET", "kept")
+                        .text())
+                .isEqualTo("yes");
+        assertThat(jobs.cluster().view().conditions()).doesNotContain("DataLost=True");
+    }
+
     /**
      * Somebody takes a machine for lost whose kubelet alone hangs, and deletes its pods by force. Kubernetes has forgotten them, and
      * their servers have the only copy of their slots: successors copy them and take over, and nobody is told of a loss.

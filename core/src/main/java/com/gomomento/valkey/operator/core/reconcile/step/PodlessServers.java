@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.access.Trust;
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
@@ -75,7 +76,7 @@ public final class PodlessServers {
 
     /**
      * Returns the servers to ask although their pod is gone. They were never seen to stop, and either a peer still has a link to
-     * them or no peer knows them at all.
+     * them or no peer misses them.
      *
      * @param reports of the servers that have a pod
      * @param endings what was seen of the ends of pods
@@ -130,12 +131,30 @@ public final class PodlessServers {
     }
 
     private static boolean mayRun(NodeRecord record, Collection<NodeReport> reports) {
-        List<MemberBelief> lines = reports.stream()
-                .filter(NodeReport.Reachable.class::isInstance)
-                .map(report -> ((NodeReport.Reachable) report).view())
-                .flatMap(view -> record.status().nodeId().flatMap(view::of).stream())
-                .toList();
-        boolean inTouch = lines.stream().anyMatch(line -> line.health() == MemberBelief.Health.OK && line.linkUp());
-        return record.status().nodeId().isPresent() && (lines.isEmpty() || inTouch);
+        if (record.status().nodeId().isEmpty()) {
+            return false;
+        }
+        NodeId id = record.status().nodeId().get();
+        boolean missed = false;
+        for (NodeReport report : reports) {
+            if (report instanceof NodeReport.Reachable peer
+                    && peer.view().of(id).isPresent()) {
+                MemberBelief line = peer.view().of(id).get();
+                if (line.health() == MemberBelief.Health.OK && line.linkUp()) {
+                    return true;
+                }
+                missed |= !awaitsFirstCopy(peer, id);
+            }
+        }
+        return !missed;
+    }
+
+    /**
+     * A standalone replica has no link until its first full sync is over. If that counted against its primary, the operator would stop asking
+     * a primary without a pod as soon as a new pod begins to copy it, and would give up the only copy of the data.
+     */
+    private static boolean awaitsFirstCopy(NodeReport.Reachable peer, NodeId primary) {
+        return peer.self().primary().equals(Optional.of(primary))
+                && peer.replication().filter(NodeReport.ReplicaLink::copied).isEmpty();
     }
 }

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -93,13 +94,18 @@ class PodlessServersTest {
     }
 
     private static NodeReport report(NodeId id, Map<NodeId, MemberBelief> others) {
+        return report(line(id, true), Optional.empty(), others);
+    }
+
+    private static NodeReport report(
+            MemberBelief self, Optional<NodeReport.ReplicaLink> link, Map<NodeId, MemberBelief> others) {
         SortedMap<NodeId, MemberBelief> view = new TreeMap<>(others);
-        view.put(id, line(id, true));
+        view.put(self.id(), self);
         return new NodeReport.Reachable(
-                id,
+                self.id(),
                 "9.1.2",
-                Role.PRIMARY,
-                Optional.empty(),
+                self.role(),
+                link,
                 new ReplicationOffset(0),
                 true,
                 1,
@@ -174,6 +180,29 @@ class PodlessServersTest {
         assertThat(asked(peer(false))).isEmpty();
         // One is enough: the others may not have met it yet.
         assertThat(asked(peer(true), peer(false))).hasSize(1);
+    }
+
+    /** A standalone replica has no link during its first full sync. */
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void aReplicaMissesItOnlyAfterItsFirstCopy(boolean copied, int asked) {
+        MemberBelief self = new MemberBelief(
+                PEER,
+                Optional.of("10.0.0.2"),
+                Optional.empty(),
+                Role.REPLICA,
+                Optional.of(ID),
+                MemberBelief.Health.OK,
+                false,
+                true,
+                new ConfigEpoch(1),
+                SlotSet.EMPTY,
+                List.of());
+        OptionalLong downSeconds = copied ? OptionalLong.of(3) : OptionalLong.empty();
+        NodeReport.ReplicaLink link = new NodeReport.ReplicaLink(false, !copied, downSeconds, "10.0.0.1");
+
+        assertThat(asked(report(self, Optional.of(link), Map.of(ID, line(ID, false)))))
+                .hasSize(asked);
     }
 
     /** That is how nearly all go, and an address where nobody is costs each step half a second. */

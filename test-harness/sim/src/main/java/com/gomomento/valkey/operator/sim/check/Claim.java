@@ -1,7 +1,12 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,14 +60,7 @@ public final class Claim extends Invariant {
         }
         truth().roster().find(server.id()).ifPresent(claimant -> {
             for (Roster.Instance other : truth().roster().existing(claimant.clusterUid())) {
-                boolean livesOn = truth().tier() == Tier.ONE
-                        && truth().isKnown(other)
-                        && other.server().answers()
-                        && !truth().cutOff(other)
-                        && !truth().isIsolated(other)
-                        && isolatedAtMillis.getOrDefault(other.podUid(), Long.MIN_VALUE)
-                                < truth().timeline().nowMillis() - UNSEEN_MILLIS;
-                boolean there = truth().podStays(other) || livesOn;
+                boolean there = truth().podStays(other) || livesOn(other);
                 check(
                         !there
                                 || other.equals(claimant)
@@ -71,6 +69,36 @@ public final class Claim extends Invariant {
                         claimant + " claims slots that " + other + " owns");
             }
         });
+    }
+
+    /** A shard is given up before its slots are claimed, and the operator may delete its pods on the way without ever claiming them. */
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        if (after.key().kind() == Kind.CLUSTER && givesUpAShard(after) && !givesUpAShard(before)) {
+            SlotSet served = SlotSet.union(truth().roster().existing(after.uid()).stream()
+                    .filter(this::livesOn)
+                    .map(owner -> Truth.ownSlots(owner.server()))
+                    .toList());
+            check(!served.equals(SlotSet.ALL), "an operator gives up a shard although reachable servers own all slots");
+        }
+    }
+
+    private static boolean givesUpAShard(Stored cluster) {
+        return cluster.cluster()
+                .status()
+                .flatMap(ClusterStatus::loss)
+                .orElse("")
+                .contains("every copy of");
+    }
+
+    private boolean livesOn(Roster.Instance process) {
+        return truth().tier() == Tier.ONE
+                && truth().isKnown(process)
+                && process.server().answers()
+                && !truth().cutOff(process)
+                && !truth().isIsolated(process)
+                && isolatedAtMillis.getOrDefault(process.podUid(), Long.MIN_VALUE)
+                        < truth().timeline().nowMillis() - UNSEEN_MILLIS;
     }
 
     @Override

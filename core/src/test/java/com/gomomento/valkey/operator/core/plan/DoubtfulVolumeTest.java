@@ -265,6 +265,28 @@ class DoubtfulVolumeTest {
                 .isTrue();
     }
 
+    /** The old primary has become a replica, and then the power has failed before any plan saw that its pod was lost. */
+    @Test
+    void anOldBaseIsNoFullSyncIfTheLossOfThePodWasNeverNoted() {
+        loseContact();
+        replica.succeeds(primary, scene.nextEpoch());
+        world.kill(List.of(primary, replica));
+        world.change(primary, volume -> volume.notes.put(DOUBT, "primary " + Scene.NOW.getEpochSecond() + " 0 0"));
+        read(replica, files -> {
+            files.stoodAt(Role.PRIMARY, replica.epoch, replica.slots);
+            files.writtenAt = scene.now;
+        });
+        read(primary, files -> {
+            files.stoodAt(Role.REPLICA, replica.epoch, replica.slots);
+            files.writtenAt = Scene.NOW.plusSeconds(9);
+            files.baseWrittenAt = Scene.NOW.minusSeconds(60);
+        });
+
+        assertThat(VolumeScene.startedVolumes(world.step())).containsExactly(volumeOf(replica));
+        assertThat(VolumeNotes.has(world.volume(primary), "valkey.gomomento.com/clean-end"))
+                .isFalse();
+    }
+
     @Test
     void aDeadPrimaryCausesNoReportIfItsShardIsRemovedBeforeItsVolumeIsRead() {
         loseContact();

@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  * The note that a volume may have writes which the cluster lacks, because its server has run out of sight. Such a volume is read before it
  * is deleted (docs/adr/0058-a-doubtful-volume-is-read.md).
  *
- * @param since the cluster has the server's writes up to this time; 1970 if it may lack any of them
+ * @param since the cluster has the server's writes up to this time; {@link #EVER} if it may lack any of them
  * @param was what the operator knew the server to be then
- * @param lostAt when the operator first saw that the server's pod was deleted or had ended; 1970 until then
+ * @param lostAt when the operator first saw that the server's pod was deleted or had ended; empty until then
  * @param offset the highest replication offset of the server's replicas at that time; 0 if none has answered
  */
-record Doubt(Instant since, Was was, Instant lostAt, long offset) {
+record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
 
     /** What a server was when the operator lost sight of it. */
     enum Was {
@@ -47,6 +47,9 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
     /** Servers and readers report whole seconds, so two times that are this close may be the same moment. */
     static final Duration ROUNDING = Duration.ofSeconds(1);
 
+    /** A time before every write. */
+    static final Instant EVER = Instant.EPOCH;
+
     private static final Pattern TEXT =
             Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15}) (\\d{1,18})");
 
@@ -56,16 +59,22 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
         if (!words.matches()) {
             return Optional.empty();
         }
+        long lostAt = Long.parseLong(words.group(3));
         return Optional.of(new Doubt(
                 Instant.ofEpochSecond(Long.parseLong(words.group(2))),
                 Was.valueOf(words.group(1).toUpperCase(Locale.ROOT)),
-                Instant.ofEpochSecond(Long.parseLong(words.group(3))),
+                lostAt == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(lostAt)),
                 Long.parseLong(words.group(4))));
     }
 
     String text() {
-        return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " " + lostAt.getEpochSecond() + " "
-                + offset;
+        return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " "
+                + lostAt.map(Instant::getEpochSecond).orElse(0L) + " " + offset;
+    }
+
+    /** Returns this doubt for a server whose pod is gone by {@code now}. */
+    Doubt lostBy(Instant now) {
+        return new Doubt(since, was, Optional.of(lostAt.orElse(now)), offset);
     }
 
     /** Returns this doubt for a cluster that has the server's writes at most up to {@code time}. */
@@ -111,9 +120,7 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
                         .filter(noted ->
                                 noted.role() == Role.PRIMARY && !noted.slots().isEmpty())
                         .isPresent()
-                && noted(volume)
-                        .filter(doubt -> doubt.since.equals(Instant.EPOCH))
-                        .isEmpty();
+                && noted(volume).filter(doubt -> doubt.since.equals(EVER)).isEmpty();
     }
 
     private static boolean mayHaveLed(Volume volume, Situation situation) {
@@ -157,7 +164,7 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
         if (candidate.led() && candidate.slots().isEmpty()) {
             // An old primary that hears of its successor may drop its keys and stay a primary.
             // Its append-only file still has the writes from before.
-            return later && was == Was.PRIMARY && since.isAfter(Instant.EPOCH);
+            return later && was == Was.PRIMARY && since.isAfter(EVER);
         }
         if (candidate.led()) {
             return later || was != Was.PRIMARY;
@@ -170,8 +177,9 @@ record Doubt(Instant since, Was was, Instant lostAt, long offset) {
         // When a network partition ends, an old primary becomes a replica at once. Its kubelet may end it at any moment
         // after that. Its files have its own writes until a full sync has replaced their base. A base from before the
         // loss of its pod is from its own rewrite.
-        return later
-                && was != Was.REPLICA
-                && !(candidate.isComplete() && !files.baseWrittenAt().isBefore(lostAt));
+        boolean replaced = candidate.isComplete()
+                && lostAt.isPresent()
+                && !files.baseWrittenAt().isBefore(lostAt.get());
+        return later && was != Was.REPLICA && !replaced;
     }
 }

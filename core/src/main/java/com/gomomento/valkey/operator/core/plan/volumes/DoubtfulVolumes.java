@@ -132,7 +132,8 @@ final class DoubtfulVolumes {
             }
             Doubt.Was was = ServerEnds.hasLed(other.volume(), situation) ? Doubt.Was.PRIMARY : Doubt.Was.REPLICA;
             Doubt doubt = Doubt.noted(other.volume())
-                    .orElse(new Doubt(lastWrite, was, situation.now(), 0))
+                    .orElse(new Doubt(lastWrite, was, Optional.empty(), 0))
+                    .lostBy(situation.now())
                     .noLaterThan(lastWrite);
             if (best.led() && other.epoch() == best.epoch() && !electedUnseen) {
                 doubt = doubt.withoutWritesOfItsPrimary();
@@ -143,7 +144,7 @@ final class DoubtfulVolumes {
                     || (electedUnseen
                             && doubt.was() == Doubt.Was.PRIMARY
                             && !doubt.since().isBefore(lastWrite))) {
-                doubt = doubt.noLaterThan(Instant.EPOCH);
+                doubt = doubt.noLaterThan(Doubt.EVER);
             }
             boolean clean = other.reading().isPresent() && !doubt.isConfirmedBy(other, situation);
             draft.volumes().note(other.volume(), Doubt.ANNOTATION, doubt.text());

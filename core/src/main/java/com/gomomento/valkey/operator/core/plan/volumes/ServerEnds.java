@@ -55,8 +55,8 @@ final class ServerEnds {
             shard.stream()
                     .flatMap(other -> other.nodeId().map(pings::get).stream())
                     .min(Comparator.naturalOrder())
-                    .ifPresent(since ->
-                            notes.put(Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Instant.EPOCH, 0).text()));
+                    .ifPresent(since -> notes.put(
+                            Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Optional.empty(), 0).text()));
         }
     }
 
@@ -71,7 +71,8 @@ final class ServerEnds {
             return;
         }
         if (lost && Doubt.hasLostItsSlotsUnseen(volume, situation)) {
-            notes.put(Doubt.ANNOTATION, new Doubt(Instant.EPOCH, Doubt.Was.PRIMARY, situation.now(), 0).text());
+            notes.put(
+                    Doubt.ANNOTATION, new Doubt(Doubt.EVER, Doubt.Was.PRIMARY, Optional.of(situation.now()), 0).text());
             notes.put(Doubt.CLEAN, "");
             return;
         }
@@ -131,7 +132,7 @@ final class ServerEnds {
                 missed.isPresent() && isBesidePrimaries(volume, situation) ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
         // Without a witness, the present is the safe choice, because a death must not look like a loss.
         Doubt fresh =
-                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Instant.EPOCH, offset);
+                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Optional.empty(), offset);
         boolean besideIt = replicas.stream().allMatch(its -> its.machine().equals(LastPod.machine(volume, situation)));
         Doubt doubt = noted.isPresent() && !VolumeNotes.has(volume, Doubt.CLEAN)
                 ? noted.get().updatedBy(fresh, besideIt)
@@ -141,8 +142,8 @@ final class ServerEnds {
         }
         if (member.isPresent() && hasEndedBy(doubt.since(), member.get(), situation)) {
             notes.put(Doubt.CLEAN, Long.toString(doubt.since().getEpochSecond()));
-        } else if (lost && doubt.lostAt().equals(Instant.EPOCH)) {
-            notes.put(Doubt.ANNOTATION, new Doubt(doubt.since(), doubt.was(), situation.now(), doubt.offset()).text());
+        } else if (lost && doubt.lostAt().isEmpty()) {
+            notes.put(Doubt.ANNOTATION, doubt.lostBy(situation.now()).text());
         } else if (missed.isPresent() || VolumeNotesRule.isOutranked(volume, situation)) {
             notes.put(Doubt.ANNOTATION, doubt.text());
         }

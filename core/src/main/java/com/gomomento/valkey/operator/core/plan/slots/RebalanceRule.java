@@ -201,10 +201,9 @@ public final class RebalanceRule implements Rule.Change {
         SlotSet atOnce = distribution.first(move.slots().first(MAX_SLOTS_A_MOVE), from, MAX_BYTES_A_MOVE);
         SlotSet slots = atOnce.first(FailedMoves.atMost(MAX_SLOTS_A_MOVE, source, target));
         // A cache that evicts is always full, and a new shard fills up while slots still move to it. So these slots
-        // need not fit, as long as the target gets no more slots than the source keeps.
-        boolean staysSmaller = to.slots().size() + move.slots().size()
-                <= from.slots().size() - move.slots().size();
-        if (!fits(arrivingBytes, target) && !(evictsToFit(target, source, situation) && staysSmaller)) {
+        // need not fit, as long as the cache keeps the shard that they come from.
+        if (!fits(arrivingBytes, target)
+                && !(evictsToFit(target, source, situation) && from.shard().wanted())) {
             draft.resharding().waitForPods();
             draft.because(
                     Reason.Kind.BLOCKED,

@@ -86,7 +86,7 @@ final class NextLedger {
         next.givenUp = situation
                 .ledger()
                 .givenUp()
-                .plus(draft.givenUp())
+                .plus(draft.losses().givenUp())
                 .minus(situation.cluster().servedSlots());
         next.details = new LedgerDetails(EpochLead.next(situation, draft.actions()), memories(situation, draft));
         return next.build();

@@ -43,9 +43,10 @@ public final class FillRule implements Rule.Repair {
                 .users()
                 .filter(users -> !users.leftClosed().isEmpty())
                 .isPresent()) {
-            draft.lost(
-                    "the earlier cluster was deleted during a restore or a refill, so its pods may have only a part of the keys"
-                            + "; kubectl valkey restore puts a backup in place of the data of all shards");
+            draft.losses()
+                    .noteData(
+                            "the earlier cluster was deleted during a restore or a refill, so its pods may have only a part of the keys"
+                                    + "; kubectl valkey restore puts a backup in place of the data of all shards");
         }
         if (draft.volumes().inherits()) {
             return;
@@ -113,7 +114,7 @@ public final class FillRule implements Rule.Repair {
                 yield FillAttempts.interrupted(fill, sentence);
             }
             case FillSource.None(String sentence) -> {
-                draft.explainLoss(sentence);
+                draft.losses().explain(sentence);
                 // Until the slots have owners, each plan would find them lost again. With Empty, that begins no refill.
                 boolean over = shards.isPresent() || Filling.onShardLoss(situation) == BackupSpec.OnShardLoss.EMPTY;
                 yield FillAttempts.interrupted(fill, sentence)
@@ -124,7 +125,7 @@ public final class FillRule implements Rule.Repair {
                 boolean settled = !fill.isBootstrapping() || draft.reasons().isEmpty();
                 Fill after = new FillAttempts(source, shards, situation).next(fill, settled);
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
-                    draft.explainLoss(BackupWords.age(source, situation));
+                    draft.losses().explain(BackupWords.age(source, situation));
                 }
                 yield after;
             }

@@ -113,13 +113,13 @@ public final class LostShardRule implements Rule.Repair {
                         : ": the data of " + slots.size() + " slots is gone"
                                 + Filling.ifEmpty(", and they come back empty", situation));
         draft.because(Reason.Kind.UNSERVED, sentence);
-        draft.giveUp(slots);
+        draft.losses().giveUp(slots);
         String ofMemory = situation.deaths().memoryKills().causeAt(dead.map(Member::name));
         String ofPod = dead.flatMap(Member::pod)
                 .flatMap(PodView::exit)
                 .map(exit -> " (its container ended as " + exit.reason() + ")")
                 .orElse("");
-        draft.lost(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
+        draft.losses().noteData(sentence + (ofMemory.isEmpty() ? ofPod : ofMemory));
         draft.tellOnce(
                 id.value(),
                 "lost",

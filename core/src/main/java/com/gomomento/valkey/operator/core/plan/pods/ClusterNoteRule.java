@@ -78,9 +78,10 @@ public final class ClusterNoteRule implements Rule.Repair {
                     .filter(backups.backups()::contains)
                     .findFirst()
                     .ifPresent(
-                            backup -> draft.explainLoss(
-                                    "ValkeyBackup " + backup.name()
-                                            + " has the data of the earlier cluster of this name; kubectl valkey restore puts it in place of the present data of all shards"));
+                            backup -> draft.losses()
+                                    .explain(
+                                            "ValkeyBackup " + backup.name()
+                                                    + " has the data of the earlier cluster of this name; kubectl valkey restore puts it in place of the present data of all shards"));
         }
     }
 }

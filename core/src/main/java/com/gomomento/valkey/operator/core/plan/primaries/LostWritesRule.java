@@ -62,7 +62,7 @@ public final class LostWritesRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         Map<NodeName, Loss> losses = losses(situation);
-        losses.values().forEach(loss -> draft.lostWrites(loss.sentence()));
+        losses.values().forEach(loss -> draft.losses().noteWrites(loss.sentence()));
         for (Member member : situation.live()) {
             Optional<ReplicationHistory> history = history(member);
             if (history.isEmpty() || member.pod().isEmpty()) {

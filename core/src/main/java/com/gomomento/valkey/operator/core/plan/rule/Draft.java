@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.core.plan.rule;
 
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Action;
 import com.gomomento.valkey.operator.core.plan.Explanation;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
@@ -43,18 +42,15 @@ public final class Draft {
     private final List<Journal.Entry> events = new ArrayList<>();
     private final SortedMap<String, String> said;
     private final Set<NodeName> deletedRecords = new HashSet<>();
-    private final List<String> losses = new ArrayList<>();
     private final List<String> advice = new ArrayList<>();
     private final Set<String> lastResorts = new HashSet<>();
     private final Set<NodeName> copySources = new HashSet<>();
     private final Set<NodeName> keptEmpty = new HashSet<>();
     private final Attribution attribution = new Attribution("Planner");
     private final FillDraft fill = new FillDraft();
+    private final LossDraft losses = new LossDraft();
     private final VolumeDraft volumes = new VolumeDraft();
     private final ReshardingDraft resharding = new ReshardingDraft();
-    private SlotSet givenUp = SlotSet.EMPTY;
-    private final List<String> newLosses = new ArrayList<>();
-    private final List<String> lostWrites = new ArrayList<>();
     private boolean disrupts;
     private String disruption = "the previous failover";
     private Instant wakeAt;
@@ -186,42 +182,6 @@ public final class Draft {
         return promoted;
     }
 
-    /** Any rule may note that data is gone for good. DataLoss shows {@code sentence} in a condition, and BackupHealth stores the time. */
-    public void lost(String sentence) {
-        newLosses.add(sentence);
-        explainLoss(sentence);
-    }
-
-    /**
-     * Any rule may note that a shard goes on without some writes. DataLoss shows {@code sentence}, too. The shard has kept its other
-     * data, so the backups from before are not worth more than later ones, and no time is stored.
-     */
-    public void lostWrites(String sentence) {
-        lostWrites.add(sentence);
-        losses.add(sentence);
-    }
-
-    /** True if all losses of this plan are {@link #lostWrites}. */
-    public boolean losesOnlyWrites() {
-        return lostWrites.containsAll(losses);
-    }
-
-    /** Adds a sentence about an earlier loss to the condition. The time of that loss stays. */
-    public void explainLoss(String sentence) {
-        losses.add(sentence);
-    }
-
-    /** True if this plan gives slots up, or finds a loss that the published message lacks. A rule may repeat its sentence in each plan. */
-    public boolean losesData(String published) {
-        return !newLosses.stream().allMatch(published::contains)
-                || !givenUp().isEmpty()
-                || !fill().lost().isEmpty();
-    }
-
-    public List<String> losses() {
-        return losses;
-    }
-
     /** Tells users something that does not keep the cluster from being Active. */
     public void advise(String sentence) {
         advice.add(sentence);
@@ -241,13 +201,8 @@ public final class Draft {
         return copySources.contains(member.name());
     }
 
-    /** LostShardRule notes that it gives up the last owner of these slots. BackupHealth and NextLedger read it. */
-    public void giveUp(SlotSet slots) {
-        givenUp = givenUp.plus(slots);
-    }
-
-    public SlotSet givenUp() {
-        return givenUp;
+    public LossDraft losses() {
+        return losses;
     }
 
     public FillDraft fill() {

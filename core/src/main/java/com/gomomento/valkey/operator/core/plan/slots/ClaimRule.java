@@ -131,7 +131,8 @@ public final class ClaimRule implements Rule.Repair {
         // The status has told of slots that LostShardRule gave up, before they became free.
         if (!free.minus(situation.ledger().givenUp()).isEmpty()) {
             draft.because(Reason.Kind.UNSERVED, sentence);
-            draft.lost(sentence + (all ? situation.deaths().memoryKills().causeSince(since.minus(RECENT)) : ""));
+            draft.losses()
+                    .noteData(sentence + (all ? situation.deaths().memoryKills().causeSince(since.minus(RECENT)) : ""));
         }
         draft.tellOnce(
                 "slots",

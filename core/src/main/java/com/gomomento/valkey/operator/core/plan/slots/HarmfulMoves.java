@@ -59,7 +59,7 @@ final class HarmfulMoves {
         for (Member source : situation.members().values()) {
             unnoted(source, situation).ifPresent(note -> {
                 if (note.lost()) {
-                    draft.lost(note.sentence());
+                    draft.losses().noteData(note.sentence());
                 }
                 for (Member mate : situation.shardOf(source).standing()) {
                     mate.pod()

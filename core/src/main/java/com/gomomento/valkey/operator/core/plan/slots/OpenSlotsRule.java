@@ -105,8 +105,9 @@ public final class OpenSlotsRule implements Rule.Repair {
                 && target.lost()
                 && !situation.cluster().isBelievedOwner(target)
                 && !hasUsableVolume(target, situation, draft)) {
-            draft.lost("pod " + target.name() + " was lost while " + slots.size() + " slots moved to it from "
-                    + source.name() + ": any keys that had already moved are gone");
+            draft.losses()
+                    .noteData("pod " + target.name() + " was lost while " + slots.size() + " slots moved to it from "
+                            + source.name() + ": any keys that had already moved are gone");
         }
         return unheard.isPresent();
     }

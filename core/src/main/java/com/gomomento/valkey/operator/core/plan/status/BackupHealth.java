@@ -46,7 +46,9 @@ final class BackupHealth {
         Optional<Backup> newest = DataHistory.goodBackups(situation).stream().findFirst();
         String told =
                 situation.cluster().published().flatMap(ClusterStatus::loss).orElse("");
-        boolean loses = draft.losesData(told) && !draft.fill().isBootstrapping();
+        boolean loses =
+                (draft.losses().haveNewData(told) || !draft.fill().lost().isEmpty())
+                        && !draft.fill().isBootstrapping();
         // The backups from before a restore are the way to undo it.
         loses |= Filling.of(situation).flatMap(Fill::inPlace).isPresent()
                 && !draft.fill().replacesAllKeys();

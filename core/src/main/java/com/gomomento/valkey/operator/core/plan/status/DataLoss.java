@@ -38,7 +38,7 @@ final class DataLoss {
                 .flatMap(told -> told.condition(ClusterStatus.DATA_LOST))
                 .filter(told -> !told.reason().equals(WRITES_LOST))
                 .isPresent();
-        String reason = wasGreater || !draft.losesOnlyWrites() ? "NoCopyLeft" : WRITES_LOST;
+        String reason = wasGreater || !draft.losses().areOnlyWrites() ? "NoCopyLeft" : WRITES_LOST;
         return message(situation, draft).map(message -> new Condition(ClusterStatus.DATA_LOST, true, reason, message));
     }
 
@@ -58,8 +58,8 @@ final class DataLoss {
                 .cluster()
                 .published()
                 .flatMap(ClusterStatus::loss)
-                .filter(message ->
-                        !message.endsWith(acknowledged) || !draft.losses().isEmpty());
+                .filter(message -> !message.endsWith(acknowledged)
+                        || !draft.losses().sentences().isEmpty());
         Optional<String> before = told.map(DataLoss::withoutCommand);
         Optional<String> all = loss(before, draft);
         ClusterKey key = situation.metadata().key();
@@ -79,7 +79,7 @@ final class DataLoss {
 
     /** Returns which data was lost, now or before. */
     private static Optional<String> loss(Optional<String> before, Draft draft) {
-        String now = draft.losses().stream()
+        String now = draft.losses().sentences().stream()
                 .filter(sentence ->
                         before.filter(told -> told.contains(sentence)).isEmpty())
                 .collect(Collectors.joining("; "));
@@ -90,8 +90,8 @@ final class DataLoss {
         if (all.length() <= MAX_LOSSES) {
             return Optional.of(all);
         }
-        boolean ofTheSame = before.filter(
-                        told -> told.endsWith(MORE) && draft.losses().stream().anyMatch(told::contains))
+        boolean ofTheSame = before.filter(told -> told.endsWith(MORE)
+                        && draft.losses().sentences().stream().anyMatch(told::contains))
                 .isPresent();
         return ofTheSame ? before : Optional.of(shortened(now));
     }

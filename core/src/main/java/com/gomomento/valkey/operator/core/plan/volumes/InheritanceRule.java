@@ -138,18 +138,20 @@ public final class InheritanceRule implements Rule.Repair {
                 .map(volume -> VolumeNotes.text(volume, HALF_RESTORED))
                 .filter(backup -> !backup.isEmpty())
                 .findFirst()
-                .ifPresent(backup -> draft.lost(
-                        "the earlier cluster was deleted during a restore, so its volumes may have only a part of the keys"
-                                + "; repeat that restore, or restore ValkeyBackup " + backup
-                                + ", which has the data from before"));
+                .ifPresent(backup -> draft.losses()
+                        .noteData(
+                                "the earlier cluster was deleted during a restore, so its volumes may have only a part of the keys"
+                                        + "; repeat that restore, or restore ValkeyBackup " + backup
+                                        + ", which has the data from before"));
         left.stream()
                 .filter(volume -> VolumeNotes.has(volume, HALF_REFILLED))
                 .map(Volume::shard)
                 .distinct()
                 .forEach(
-                        shard -> draft.lost(
-                                "the earlier cluster was deleted before it had refilled shard " + shard.index()
-                                        + ", so that shard lacks keys; kubectl valkey restore puts a backup in place of the data of all shards"));
+                        shard -> draft.losses()
+                                .noteData(
+                                        "the earlier cluster was deleted before it had refilled shard " + shard.index()
+                                                + ", so that shard lacks keys; kubectl valkey restore puts a backup in place of the data of all shards"));
         for (Volume volume : left) {
             SortedMap<String, String> notes = new TreeMap<>(Map.of(
                     VolumeNotes.CLUSTER, situation.metadata().uid(), VolumeNotes.LEFT_BY, formerCluster(volume)));

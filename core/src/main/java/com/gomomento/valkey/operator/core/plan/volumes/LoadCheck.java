@@ -132,10 +132,11 @@ record LoadCheck(Volume volume, Situation situation, Draft draft) {
 
     /** Reports the loss, and returns true once the other volumes are safe from deletion. */
     private boolean keepsOthers(Reachable server, Outage outage) {
-        draft.lost("shard " + outage.shard().index() + " starts from volume " + volume.name()
-                + (skipped(server) > 0
-                        ? " without " + skipped(server) + " of its commands, which the log of the server names"
-                        : " with less memory than its data needs, and evicts keys"));
+        draft.losses()
+                .noteData("shard " + outage.shard().index() + " starts from volume " + volume.name()
+                        + (skipped(server) > 0
+                                ? " without " + skipped(server) + " of its commands, which the log of the server names"
+                                : " with less memory than its data needs, and evicts keys"));
         List<Volume> others = outage.candidates().stream()
                 .map(CandidateVolume::volume)
                 .filter(other -> !other.name().equals(volume.name()) && !SkippedVolumes.isNoted(other))

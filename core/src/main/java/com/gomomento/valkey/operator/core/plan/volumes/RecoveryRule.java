@@ -136,8 +136,10 @@ public final class RecoveryRule implements Rule.Repair {
                 CandidateVolume best = outage.best().orElseThrow();
                 draft.volumes().recover(outage.shard());
                 if (lacksWrites(best, outage, promotions)) {
-                    draft.lost("shard " + outage.shard().index() + " starts from the older volume " + start.volume()
-                            + ": what was written to the shard after " + start.writtenAt() + " is gone");
+                    draft.losses()
+                            .noteData("shard " + outage.shard().index() + " starts from the older volume "
+                                    + start.volume() + ": what was written to the shard after " + start.writtenAt()
+                                    + " is gone");
                 }
                 DoubtfulVolumes.noteStart(best, outage, situation, draft);
                 best.nodes().ifPresent(nodes -> noteNodesConf(best, nodes, situation, draft));

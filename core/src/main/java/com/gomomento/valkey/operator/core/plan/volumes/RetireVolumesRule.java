@@ -128,13 +128,14 @@ public final class RetireVolumesRule implements Rule.Repair {
         } else if (!situation.spec().paused()) {
             // A paused cluster gets no note, so each plan would report the loss anew.
             SkippedVolumes.note(volume, draft);
-            draft.lostWrites("shard " + volume.shard().index() + " may lack writes that pod "
-                    + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until "
-                    + CandidateVolume.of(volume, situation)
-                            .reading()
-                            .orElseThrow()
-                            .writtenAt()
-                    + ", so volume " + volume.name() + " is kept");
+            draft.losses()
+                    .noteWrites("shard " + volume.shard().index() + " may lack writes that pod "
+                            + VolumeNotes.text(volume, VolumeNotes.MEMBER) + " acknowledged until "
+                            + CandidateVolume.of(volume, situation)
+                                    .reading()
+                                    .orElseThrow()
+                                    .writtenAt()
+                            + ", so volume " + volume.name() + " is kept");
         }
     }
 

@@ -108,7 +108,8 @@ public final class SkippedPrimaryRule implements Rule.Repair {
     }
 
     private static void tellLoss(Volume volume, Member primary, Draft draft) {
-        draft.lost("shard " + primary.shard().index() + " goes on with the older data of pod " + primary.name()
-                + ": the writes that only volume " + volume.name() + " has are gone");
+        draft.losses()
+                .noteData("shard " + primary.shard().index() + " goes on with the older data of pod " + primary.name()
+                        + ": the writes that only volume " + volume.name() + " has are gone");
     }
 }

@@ -97,6 +97,19 @@ class DoubtfulVolumeTest {
         assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
     }
 
+    /** A resharding may empty the shard before that replica is in sync. The writes of that time would then look lost. */
+    @Test
+    void aReplicaInItsFirstFullSyncKeepsNoDoubtAlive() {
+        loseContact();
+        primary.answers = true;
+        replica.copied = false;
+        replica.syncing = true;
+
+        world.step();
+
+        assertThat(VolumeNotes.has(world.volume(primary), DOUBT)).isFalse();
+    }
+
     @Test
     void theVolumeOfACrashedPrimaryIsDeletedUnread() {
         primary.died("Error", 137, "");

@@ -43,7 +43,10 @@ final class ServerEnds {
         // An answer alone settles nothing, because a replaced primary answers before it hears of its successor.
         List<Member> shard = situation.shardOf(member).standing();
         boolean joined = shard.stream().anyMatch(other -> other.inSyncWith(member) || member.inSyncWith(other));
-        boolean alone = member.ownsSlots() && !member.outlivesPod() && shard.size() == 1 && situation.hasQuorum();
+        boolean alone = member.ownsSlots()
+                && !member.outlivesPod()
+                && situation.hasQuorum()
+                && shard.stream().allMatch(other -> other.is(member) || hasNoCopy(other));
         if (joined || alone) {
             notes.put(Doubt.ANNOTATION, "");
         } else if (member.ownsSlots()
@@ -58,6 +61,11 @@ final class ServerEnds {
                     .ifPresent(since -> notes.put(
                             Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Optional.empty(), 0).text()));
         }
+    }
+
+    /** True for a member that can't have taken over, and can't do so before its first full sync. */
+    private static boolean hasNoCopy(Member member) {
+        return member.nodeId().isEmpty() || (member.live() && !member.ownsSlots() && !member.wasInSync());
     }
 
     /** Adds the notes for a volume whose server does not answer, or is gone. */

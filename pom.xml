@@ -245,6 +245,7 @@
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <!-- Fewer collections and page faults. Only Linux knows huge pages, and warns where they are switched off. -->
+              <arg>-J-Xms512m</arg>
               <arg>-J-Xmn256m</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>

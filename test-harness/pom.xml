@@ -14,6 +14,11 @@
   <name>Valkey Operator: test-harness</name>
   <description>Real local Kubernetes, scenarios, invariant checks and benchmarks.</description>
 
+  <properties>
+    <!-- ./dev test runs these tests beside the scenarios. -->
+    <skipHarnessTests>${skipUnitTests}</skipHarnessTests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.gomomento.valkey.operator</groupId>
@@ -34,6 +39,18 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skip>${skipHarnessTests}</skip>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>

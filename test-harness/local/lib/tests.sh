@@ -69,23 +69,28 @@ command_test() {
     [ "$passed" = "$1" ]
 }
 
-# run_main: Maven builds a module only after the tests of those that it needs. So the simulator's tests would hold up the last module,
-# and all scenarios. They run beside the scenarios instead, which wait for much of their time.
+# run_main: Maven builds one module after the other, and each only after the tests of those that it needs. That chain takes longest and
+# often uses one core. So all that the scenarios don't need runs beside it.
 run_main() {
-    start_lane quick run_part quick others
     start_lane shell run_beside_the_build
+    start_lane_with "" build run_build_and_scenarios
     await_lanes
-    when_compiled run_scenarios_and_worlds
 }
 
-# run_beside_the_build: the build takes longest, and it leaves a core idle while it works on its last module.
 run_beside_the_build() {
     run_part images
-    at_low_priority run_parts shell tools
+    at_low_priority run_parts tools format shell
 }
 
-run_scenarios_and_worlds() {
+run_build_and_scenarios() {
+    run_part modules
     start_lane sim at_low_priority run_part sim short
+    start_lane_with "" scenarios when_compiled run_harness_and_scenarios
+    await_lanes
+}
+
+run_harness_and_scenarios() {
+    start_lane harness run_part harness
     run_main_scenarios
 }
 
@@ -190,7 +195,14 @@ command_test_part() {
             ;;
         quick)
             # The compiler and the unit tests of a module use one core.
-            maven verify --threads 1C -DexcludedGroups=long,fresh ${1:+-DskipSimulatorTests}
+            maven verify --threads 1C -DexcludedGroups=long,fresh
+            "$ROOT/test-harness/canary/check.sh"
+            ;;
+        # With "sim short", the next three are the tier quick in pieces. Some unit tests wait, so there are more threads than cores.
+        format) maven -q spotless:check ;;
+        modules) maven verify --threads 1.5C -pl '!test-harness' -Dspotless.check.skip -DskipSimulatorTests ;;
+        harness)
+            "${MAVEN_BUILT[@]}" -pl test-harness -DskipUnitTests -DskipHarnessTests=false surefire:test
             "$ROOT/test-harness/canary/check.sh"
             ;;
         sim) test_sim "${1:-all}" ;;

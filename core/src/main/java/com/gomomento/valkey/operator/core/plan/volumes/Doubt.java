@@ -29,6 +29,7 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
 
     /** What a server was when the operator lost sight of it. */
     enum Was {
+        /** A primary, or a replica that has come back with signs of an election. */
         PRIMARY,
         /** A replica that was lost together with its primary, whose writes it gets, or with most primaries, which may elect it. */
         CANDIDATE,

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -135,7 +136,12 @@ final class DoubtfulVolumes {
                     .orElse(new Doubt(lastWrite, was, Optional.empty(), 0))
                     .lostBy(situation.now())
                     .noLaterThan(lastWrite);
-            if (best.led() && other.epoch() == best.epoch() && !electedUnseen) {
+            // A replica that was elected and then outvoted has the same epoch in its files, but not in its note.
+            boolean followed = other.epoch() == best.epoch()
+                    && ServerEnds.lastPosition(other.volume(), situation)
+                            .map(Position::epoch)
+                            .equals(Optional.of(best.epoch()));
+            if (best.led() && followed && !electedUnseen) {
                 doubt = doubt.withoutWritesOfItsPrimary();
             }
             // A successor's writes are missing from an older primary's volume, even if that was written to later.

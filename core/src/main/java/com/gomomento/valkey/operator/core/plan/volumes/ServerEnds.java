@@ -35,9 +35,10 @@ final class ServerEnds {
     static void noteLive(Member member, Volume volume, SortedMap<String, String> notes, Situation situation) {
         notes.put(Doubt.CLEAN, "");
         notes.put(DoubtfulVolumes.FAILED_READING, "");
+        Optional<Doubt> doubt = Doubt.noted(volume);
         if (!Filling.closes(member, situation)) {
             notes.put(CLOSED, "");
-        } else if (Filling.hasUsers(member, situation) && Doubt.noted(volume).isEmpty()) {
+        } else if (Filling.hasUsers(member, situation) && doubt.isEmpty()) {
             notes.put(CLOSED, "true");
         }
         // An answer alone settles nothing, because a replaced primary answers before it hears of its successor.
@@ -49,9 +50,9 @@ final class ServerEnds {
                 && shard.stream().allMatch(other -> other.is(member) || hasNoCopy(other));
         if (joined || alone) {
             notes.put(Doubt.ANNOTATION, "");
-        } else if (member.ownsSlots()
-                && !situation.hasQuorum()
-                && Doubt.noted(volume).isEmpty()) {
+        } else if (doubt.isPresent()) {
+            notes.put(Doubt.ANNOTATION, afterReturn(doubt.get(), member, volume).text());
+        } else if (member.ownsSlots() && !situation.hasQuorum()) {
             // The operator is in the minority with this primary, and the majority may elect one of its replicas.
             Map<NodeId, Instant> pings =
                     member.answer().orElseThrow().load().details().unansweredPings();
@@ -61,6 +62,18 @@ final class ServerEnds {
                     .ifPresent(since -> notes.put(
                             Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Optional.empty(), 0).text()));
         }
+    }
+
+    /**
+     * A replica that was elected out of sight may be outvoted as soon as it is back. Its note and its files then look like those of any replica,
+     * so the doubt must remember that it has led, or that its shard's epoch has changed.
+     */
+    private static Doubt afterReturn(Doubt doubt, Member member, Volume volume) {
+        boolean sameEpoch = VolumeNotes.position(volume)
+                .map(Position::epoch)
+                .equals(Optional.of(VolumeNotesRule.position(member, true).epoch()));
+        boolean mayHaveLed = member.ownsSlots() || (doubt.was() == Doubt.Was.CANDIDATE && !sameEpoch);
+        return mayHaveLed ? new Doubt(doubt.since(), Doubt.Was.PRIMARY, doubt.lostAt(), doubt.offset()) : doubt;
     }
 
     /** True for a member that can't have taken over, and can't do so before its first full sync. */

@@ -48,9 +48,19 @@ public final class NoSilentLoss extends Invariant {
         /** Its last writes came from its successor. The files look the same if they came from clients that had waited for the thaw. */
         boolean followedAfterFreeze;
 
+        boolean endedAsPrimary;
+
+        /** True once a note has said that its server leads, or is about to. */
+        boolean notedAsLeading;
+
         Fate(Stored claim) {
             this.cluster = claim.claim().cluster();
             this.claim = claim.key().name();
+        }
+
+        /** True if the volume must be kept whatever it has, because its files look like those of a real loss. */
+        boolean looksLost() {
+            return followedAfterFreeze || (endedAsPrimary && !notedAsLeading);
         }
     }
 
@@ -134,6 +144,10 @@ public final class NoSilentLoss extends Invariant {
         if (truth().podStays(instance) && !isReplaced(instance)) {
             crashedAtMillis.put(instance, now());
         }
+        instance.disk()
+                .map(fates::get)
+                .ifPresent(fate ->
+                        fate.endedAsPrimary = !instance.server().ownSlots().isEmpty());
         if (replacedWhileFrozen.contains(instance)
                 && instance.server().ownSlots().isEmpty()) {
             instance.disk().map(fates::get).ifPresent(fate -> fate.followedAfterFreeze = true);
@@ -175,8 +189,12 @@ public final class NoSilentLoss extends Invariant {
         }
         for (Stored claim : truth().api().list(Kind.CLAIM)) {
             fate(claim).ifPresent(fate -> {
+                Map<String, String> notes = claim.claim().annotations();
                 fate.skippedByUser |= skipped.contains(fate.claim);
-                fate.clusterUid = claim.claim().annotations().getOrDefault(VolumeNotes.CLUSTER, "");
+                fate.notedAsLeading |=
+                        notes.getOrDefault(VolumeNotes.POSITION, "").contains("role=PRIMARY")
+                                || VolumeNotes.Standing.HEIR.name().equals(notes.get(VolumeNotes.STANDING));
+                fate.clusterUid = notes.getOrDefault(VolumeNotes.CLUSTER, "");
             });
         }
     }
@@ -272,7 +290,7 @@ public final class NoSilentLoss extends Invariant {
 
     /** One fault must not ask for a person unless it has cost a write. */
     private void checkNoFalseAlarm(Fate fate, Disk disk, Map<Long, Write> owed) {
-        if (truth().tier() == Tier.ONE && fate.keptByOperator && !fate.skippedByUser && !fate.followedAfterFreeze) {
+        if (truth().tier() == Tier.ONE && fate.keptByOperator && !fate.skippedByUser && !fate.looksLost()) {
             Map<Long, Write> lost = new TreeMap<>(owed);
             lost.putAll(of(lostBeforeRestore, fate.cluster));
             check(

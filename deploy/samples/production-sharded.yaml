@@ -141,7 +141,7 @@ spec:
     size: 4Gi                 # Allow three times the data of a server.
   failover:
     onNodeLoss: Fast
-    silenceSeconds: 15        # Valkey's own election comes first, after about 7 s. With 2, a short freeze would lose writes.
+    silenceSeconds: 15        # Valkey's own election comes first, after about 8 s. With 2, a short freeze would lose writes.
   backup:
     store:
       s3:

@@ -8,10 +8,12 @@ import com.gomomento.valkey.operator.core.plan.Planning;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** While nothing fails, every message is ordinary progress. */
+@Tag("long")
 class HealthyMessagesTest {
     @ParameterizedTest
     @CsvSource({

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A primary is replaced while it still runs. Without these tests, the writes that it takes meanwhile could be lost in silence, or every
  * network partition could call for a person. 0 shards stand for a standalone cluster, and all times are virtual.
  */
+@Tag("long")
 class LostWritesTest {
     private static final ClusterKey KEY = new ClusterKey("shop", "cache");
     private static final long FAULT_AT = 30_000;

@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +124,7 @@ class NodeLossesTest {
 
     /** The simulator takes one step at a time, so these failovers are seconds apart. */
     @Test
+    @Tag("long")
     void theFirstOfACrowdOfClustersWaitWithTheirStatusForTheOthers() {
         assertThat(statusesAfterDeadNode(15, 5))
                 .filteredOn(write -> write.millis() > 2_500 && write.millis() < 19_000)

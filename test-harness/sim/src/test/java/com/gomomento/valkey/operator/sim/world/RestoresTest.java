@@ -33,6 +33,7 @@ class RestoresTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
+    @Tag("long")
     void serversThatOutliveTheirValkeyClusterGoOn(int variant) {
         World world = world(variant);
         Restores restores = world.api().installRestores();
@@ -78,6 +79,7 @@ class RestoresTest {
     /** The restore's status goes with the ValkeyCluster. Only the users of the servers still show that they have a part of the keys. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
+    @Tag("long")
     void serversThatWereLeftDuringARestoreOpenOnlyWithAReport(int variant) {
         BackupSpec backups = new BackupSpec(
                 Bucket.STORE,

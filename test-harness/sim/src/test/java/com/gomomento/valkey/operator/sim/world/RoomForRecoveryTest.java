@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each Kubernetes node has room for one pod. A new replica of another shard may take the one that has the volume of a shard that is down. */
+@Tag("long")
 class RoomForRecoveryTest {
 
     private static final long OUTAGE_MILLIS = 20_000;

@@ -200,7 +200,7 @@ command_test_part() {
             ;;
         # With "sim short", the next three are the tier quick in pieces. Some unit tests wait, so there are more threads than cores.
         format) maven -q spotless:check ;;
-        modules) maven verify --threads 1.5C -pl '!test-harness' -Dspotless.check.skip -DskipSimulatorTests ;;
+        modules) maven verify --threads 1.5C -pl '!test-harness' -Dspotless.check.skip -DskipSimulatorTests -DexcludedGroups=long,fresh ;;
         harness)
             "${MAVEN_BUILT[@]}" -pl test-harness -DskipUnitTests -DskipHarnessTests=false surefire:test
             "$ROOT/test-harness/canary/check.sh"

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.SlotRange;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
@@ -83,6 +84,19 @@ final class KeyValueText {
         return open;
     }
 
+    /** Reads what {@link Writer#put(String, Map)} has written. */
+    Map<NodeId, Instant> times(String name) {
+        Map<NodeId, Instant> times = new HashMap<>();
+        for (String word : text(name).split(" ", -1)) {
+            if (!word.isEmpty()) {
+                String[] parts = word.split(":", 2);
+                Check.that(parts.length == 2, name + " has no time");
+                times.put(new NodeId(parts[0]), Instant.ofEpochSecond(Long.parseLong(parts[1])));
+            }
+        }
+        return times;
+    }
+
     private static SlotSet slotsOf(String text) {
         List<SlotRange> ranges = new ArrayList<>();
         if (text.startsWith(BITMAP)) {
@@ -133,6 +147,14 @@ final class KeyValueText {
                     name,
                     byPeer.entrySet().stream()
                             .map(peer -> peer.getKey() + ":" + textOf(peer.getValue()))
+                            .collect(Collectors.joining(" ")));
+        }
+
+        Writer put(String name, Map<NodeId, Instant> times) {
+            return put(
+                    name,
+                    times.entrySet().stream()
+                            .map(time -> time.getKey() + ":" + time.getValue().getEpochSecond())
                             .collect(Collectors.joining(" ")));
         }
 

@@ -1,9 +1,13 @@
 package com.gomomento.valkey.operator.core.volume;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The result of inspecting the files on a volume.
@@ -75,12 +79,21 @@ public record Reading(
      * @param position the server's own role, epoch and slots
      * @param currentEpoch the highest epoch that it has heard of, also in an election
      * @param openSlots slots that it was moving key by key
+     * @param lastContacts for primaries without slots, such as the one that it has replaced: when it sent its first unanswered ping. If it
+     *     missed no answer, the time at which it wrote the file.
      */
-    public record Nodes(Position position, long currentEpoch, List<OpenSlot> openSlots) {
+    public record Nodes(
+            Position position, long currentEpoch, List<OpenSlot> openSlots, Map<NodeId, Instant> lastContacts) {
 
-        /** Copies the list. */
+        /** Copies the collections. */
         public Nodes {
             openSlots = List.copyOf(openSlots);
+            lastContacts = Collections.unmodifiableMap(new TreeMap<>(lastContacts));
+        }
+
+        /** Creates the notes of a server that knows no primary without slots. */
+        public Nodes(Position position, long currentEpoch, List<OpenSlot> openSlots) {
+            this(position, currentEpoch, openSlots, Map.of());
         }
     }
 
@@ -91,7 +104,8 @@ public record Reading(
         nodes.ifPresent(known -> known.position()
                 .write(words)
                 .put("currentEpoch", known.currentEpoch())
-                .put("open", known.openSlots()));
+                .put("open", known.openSlots())
+                .put("contacts", known.lastContacts()));
         // Kubernetes keeps the end of a message that is too long. Without its first line, that is no reading.
         return words.put("writtenAt", writtenAt.getEpochSecond())
                 .put("tornBytes", tornBytes)
@@ -112,7 +126,10 @@ public record Reading(
                         words.text("detail"),
                         words.has("id")
                                 ? Optional.of(new Nodes(
-                                        Position.read(words), words.number("currentEpoch"), words.openSlots("open")))
+                                        Position.read(words),
+                                        words.number("currentEpoch"),
+                                        words.openSlots("open"),
+                                        words.has("contacts") ? words.times("contacts") : Map.of()))
                                 : Optional.empty(),
                         Instant.ofEpochSecond(words.number("writtenAt")),
                         words.number("tornBytes"),

@@ -83,7 +83,12 @@ public final class VolumeNotes {
 
     /** Returns the last known position of the volume's server; empty if that server has never answered the operator. */
     public static Optional<Position> position(Volume volume) {
-        return KeyValueText.parse(text(volume, POSITION), Position::read);
+        return position(text(volume, POSITION));
+    }
+
+    /** Reads a value of {@link #POSITION}; empty for any other text. */
+    public static Optional<Position> position(String text) {
+        return KeyValueText.parse(text, Position::read);
     }
 
     /** Returns the value of {@link #LEAVING}. */

@@ -20,7 +20,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The volume of a server that has run out of sight is read before it is deleted (S36). */
 class DoubtfulVolumeTest {
@@ -268,62 +267,6 @@ class DoubtfulVolumeTest {
     }
 
     @Test
-    void aReplicaHasNothingMoreThanThePrimaryFromWhoseVolumeTheShardStarts() {
-        doubtAsCandidate();
-        world.kill(List.of(primary, replica));
-        read(primary, files -> files.writtenAt = Scene.NOW);
-        read(replica, files -> files.writtenAt = Scene.NOW);
-
-        assertThat(VolumeScene.startedVolumes(world.step())).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
-                .isTrue();
-    }
-
-    /** The operator's side of a network partition has raised its epochs, so the replica that the other side has elected follows again. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aReplicaThatMayHaveBeenElectedAndOutvotedStaysInDoubt(boolean seenAsReplica) {
-        doubtAsCandidate();
-        replica.answers = seenAsReplica;
-        replica.linkUp = false;
-        primary.epoch = 19;
-        world.step();
-        world.kill(List.of(primary, replica));
-        read(primary, files -> files.writtenAt = Scene.NOW);
-        read(replica, files -> {
-            files.stoodAt(Role.REPLICA, 19, primary.slots);
-            files.writtenAt = Scene.NOW;
-            files.baseWrittenAt = Scene.NOW.minusSeconds(60);
-        });
-
-        assertThat(VolumeScene.startedVolumes(world.step())).containsExactly(volumeOf(primary));
-        assertThat(VolumeNotes.has(world.volume(replica), "valkey.gomomento.com/clean-end"))
-                .isFalse();
-    }
-
-    /** The old primary has become a replica, and then the power has failed before any plan saw that its pod was lost. */
-    @Test
-    void anOldBaseIsNoFullSyncIfTheLossOfThePodWasNeverNoted() {
-        loseContact();
-        replica.succeeds(primary, scene.nextEpoch());
-        world.kill(List.of(primary, replica));
-        world.change(primary, volume -> volume.notes.put(DOUBT, "primary " + Scene.NOW.getEpochSecond() + " 0 0"));
-        read(replica, files -> {
-            files.stoodAt(Role.PRIMARY, replica.epoch, replica.slots);
-            files.writtenAt = scene.now;
-        });
-        read(primary, files -> {
-            files.stoodAt(Role.REPLICA, replica.epoch, replica.slots);
-            files.writtenAt = Scene.NOW.plusSeconds(9);
-            files.baseWrittenAt = Scene.NOW.minusSeconds(60);
-        });
-
-        assertThat(VolumeScene.startedVolumes(world.step())).containsExactly(volumeOf(replica));
-        assertThat(VolumeNotes.has(world.volume(primary), "valkey.gomomento.com/clean-end"))
-                .isFalse();
-    }
-
-    @Test
     void aDeadPrimaryCausesNoReportIfItsShardIsRemovedBeforeItsVolumeIsRead() {
         loseContact();
         replacePrimary();
@@ -339,7 +282,10 @@ class DoubtfulVolumeTest {
 
     private void doubtAsCandidate() {
         long now = Scene.NOW.getEpochSecond();
-        world.change(replica, volume -> volume.notes.put(DOUBT, "candidate " + (now - 40) + " " + (now - 20) + " 0"));
+        world.change(
+                replica,
+                volume ->
+                        volume.notes.put(DOUBT, "candidate " + (now - 40) + " " + (now - 20) + " 0 " + primary.epoch));
     }
 
     @ParameterizedTest

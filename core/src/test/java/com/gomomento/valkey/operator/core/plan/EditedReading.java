@@ -1,10 +1,12 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.model.NodeId;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /** The fields of a {@link Reading} that a test changes. */
@@ -36,6 +38,12 @@ final class EditedReading {
     void stoodAt(Role role, long epoch, SlotSet slots) {
         nodes = nodes.map(known -> new Reading.Nodes(
                 new Position(known.position().id(), role, epoch, slots), known.currentEpoch(), known.openSlots()));
+    }
+
+    /** Adds to {@code nodes.conf} when the server last heard a primary that it has replaced. */
+    void heard(NodeId old, Instant until) {
+        nodes = nodes.map(known ->
+                new Reading.Nodes(known.position(), known.currentEpoch(), known.openSlots(), Map.of(old, until)));
     }
 
     Reading reading() {

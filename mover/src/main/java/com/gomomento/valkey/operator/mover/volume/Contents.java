@@ -34,6 +34,7 @@ final class Contents {
     private final SortedMap<String, VolumeFile> top;
     private final SortedMap<String, VolumeFile> folder;
     private final String nodes;
+    private final Instant nodesSavedAt;
 
     /** Lists the server's {@code dir}. */
     Contents(Path dir) throws IOException {
@@ -45,11 +46,12 @@ final class Contents {
         nodes = nodesConf == null || nodesConf.bytes() > LONGEST_NODES
                 ? ""
                 : new String(nodesConf.read(0, LONGEST_NODES), StandardCharsets.ISO_8859_1);
+        nodesSavedAt = nodesConf == null ? Instant.EPOCH : nodesConf.changedAt();
     }
 
     /** Scans the files. */
     Reading read() throws IOException {
-        Optional<Reading.Nodes> known = nodesFile().nodes();
+        Optional<Reading.Nodes> known = nodesFile().nodes(nodesSavedAt);
         long free = dir.toFile().getUsableSpace();
         try {
             AofManifest manifest = manifest();

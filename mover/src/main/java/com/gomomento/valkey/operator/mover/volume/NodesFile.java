@@ -9,13 +9,16 @@ import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The text of {@code nodes.conf}: a line as in {@code CLUSTER NODES} for each node, and a last line with the epochs. */
 final class NodesFile {
@@ -25,6 +28,7 @@ final class NodesFile {
     private static final int ADDRESS = 1;
     private static final int FLAGS = 2;
     private static final int PRIMARY = 3;
+    private static final int PING_SENT = 4;
     private static final int EPOCH = 6;
     private static final int SLOTS = 8;
     private static final String SHARD_ID = "shard-id=";
@@ -35,6 +39,9 @@ final class NodesFile {
      * refuse clients for up to 15 s.
      */
     private static final String ABSENT = "master";
+
+    /** A reading must fit into a termination message. A server that was replaced has one of the highest epochs among those without slots. */
+    private static final int MOST_CONTACTS = 3;
 
     /** The words of each line, by the first of them. */
     private final Map<String, List<String>> lines = new HashMap<>();
@@ -49,12 +56,12 @@ final class NodesFile {
         }
     }
 
-    /** Returns the server's own position, its open slots and the highest epoch; empty if the text is not whole. */
-    Optional<Reading.Nodes> nodes() {
+    /** Returns what the server has noted in a file that it wrote at {@code savedAt}; empty if the text is not whole. */
+    Optional<Reading.Nodes> nodes(Instant savedAt) {
         try {
             for (List<String> line : lines.values()) {
                 if (line.size() >= SLOTS && has(line, "myself")) {
-                    return Optional.of(nodes(line));
+                    return Optional.of(nodes(line, savedAt));
                 }
             }
             return Optional.empty();
@@ -63,7 +70,7 @@ final class NodesFile {
         }
     }
 
-    private Reading.Nodes nodes(List<String> myself) {
+    private Reading.Nodes nodes(List<String> myself, Instant savedAt) {
         Role role = has(myself, "master") ? Role.PRIMARY : Role.REPLICA;
         List<String> primary = lines.getOrDefault(myself.get(PRIMARY), myself);
         List<SlotRange> slots = new ArrayList<>();
@@ -88,7 +95,23 @@ final class NodesFile {
             }
         }
         return new Reading.Nodes(
-                new Position(new NodeId(myself.getFirst()), role, epoch, SlotSet.of(slots)), highest, open);
+                new Position(new NodeId(myself.getFirst()), role, epoch, SlotSet.of(slots)),
+                highest,
+                open,
+                lastContacts(savedAt));
+    }
+
+    private Map<NodeId, Instant> lastContacts(Instant savedAt) {
+        return lines.values().stream()
+                .filter(line -> line.size() == SLOTS && has(line, "master") && !has(line, "myself"))
+                .sorted(Comparator.comparingLong((List<String> line) -> epoch(line.get(EPOCH)))
+                        .reversed())
+                .limit(MOST_CONTACTS)
+                .collect(Collectors.toMap(
+                        line -> new NodeId(line.getFirst()),
+                        line -> line.get(PING_SENT).equals("0")
+                                ? savedAt
+                                : Instant.ofEpochMilli(Long.parseLong(line.get(PING_SENT)))));
     }
 
     /** Returns the text with which a server starts in place of the one that wrote this file. */

@@ -81,12 +81,15 @@ public record Claims(Scenario scenario, ValkeyClusterHandle cluster) {
     }
 
     void awaitNoneUnused() {
-        Patience.until(
-                LIMIT,
-                "unused claims to be deleted",
-                () -> names().equals(cluster.pods().stream()
-                        .flatMap(pod -> of(pod).stream())
-                        .collect(Collectors.toSet())));
+        Patience.untilNone(LIMIT, "unused claims to be deleted", () -> {
+            Set<String> used =
+                    cluster.pods().stream().flatMap(pod -> of(pod).stream()).collect(Collectors.toSet());
+            return all().stream()
+                    .map(PersistentVolumeClaim::getMetadata)
+                    .filter(claim -> !used.contains(claim.getName()))
+                    .map(claim -> claim.getName() + " has the annotations " + claim.getAnnotations())
+                    .toList();
+        });
     }
 
     /** Waits until none of these pods is left. */

@@ -96,6 +96,29 @@ class DoubtfulVolumeIT {
         shop.awaitState("Active", LIMIT);
     }
 
+    /** The primary hands over at its SIGTERM, and its successor ends soon after. The pause stands for an operator that is slow or gone. */
+    @Test
+    void aHandoverThatNoOperatorHasSeenIsNoLoss(Scenario scenario) throws IOException {
+        Claims claims = Claims.create(scenario, scenario.plainConfig(), 3, 1, Map.of());
+        claims.settled();
+        ValkeyClusterHandle shop = claims.cluster();
+        Canaries canaries = shop.writeCanaries();
+        Pod old = shop.member(0, true);
+        Pod heir = shop.member(0, false);
+        shop.pause(LIMIT);
+
+        scenario.faults().delete(old);
+        Patience.until(LIMIT, "the handover", () -> shop.view(heir).self().isPrimary());
+        scenario.faults().delete(heir);
+        claims.awaitGone(Set.of(old.getMetadata().getName(), heir.getMetadata().getName()));
+        shop.patch(Map.of("paused", false));
+
+        claims.settled();
+        canaries.assertAll();
+        assertThat(claims.condition("StartedFromVolume")).contains(claimOf(heir));
+        assertThat(claims.condition("DataLost")).isEmpty();
+    }
+
     private static void assertKept(Pod old, Path file, Claims claims) {
         Patience.until(
                 LIMIT,

@@ -24,12 +24,13 @@ import java.util.regex.Pattern;
  * @param was what the operator knew the server to be then
  * @param lostAt when the operator first saw that the server's pod was deleted or had ended; empty until then
  * @param offset the highest replication offset of the server's replicas at that time; 0 if none has answered
+ * @param epoch of the server's shard when the doubt began. Every election in the shard raises it.
  */
-record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
+record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset, long epoch) {
 
     /** What a server was when the operator lost sight of it. */
     enum Was {
-        /** A primary, or a replica that has come back with signs of an election. */
+        /** A primary, or a replica that has come back as one. */
         PRIMARY,
         /** A replica that was lost together with its primary, whose writes it gets, or with most primaries, which may elect it. */
         CANDIDATE,
@@ -52,7 +53,14 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
     static final Instant EVER = Instant.EPOCH;
 
     private static final Pattern TEXT =
-            Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15}) (\\d{1,18})");
+            Pattern.compile("(primary|candidate|replica) (\\d{1,15}) (\\d{1,15}) (\\d{1,18}) (\\d{1,18})");
+
+    /** Returns a doubt that begins now, about a server whose pod is not known to be lost. */
+    static Doubt of(Instant since, Was was, long offset, Volume volume, Situation situation) {
+        long epoch =
+                ServerEnds.lastPosition(volume, situation).map(Position::epoch).orElse(0L);
+        return new Doubt(since, was, Optional.empty(), offset, epoch);
+    }
 
     /** Returns the doubt that is noted on a volume, also if it has been cleared up since. */
     static Optional<Doubt> noted(Volume volume) {
@@ -65,22 +73,23 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
                 Instant.ofEpochSecond(Long.parseLong(words.group(2))),
                 Was.valueOf(words.group(1).toUpperCase(Locale.ROOT)),
                 lostAt == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(lostAt)),
-                Long.parseLong(words.group(4))));
+                Long.parseLong(words.group(4)),
+                Long.parseLong(words.group(5))));
     }
 
     String text() {
         return was.name().toLowerCase(Locale.ROOT) + " " + since.getEpochSecond() + " "
-                + lostAt.map(Instant::getEpochSecond).orElse(0L) + " " + offset;
+                + lostAt.map(Instant::getEpochSecond).orElse(0L) + " " + offset + " " + epoch;
     }
 
     /** Returns this doubt for a server whose pod is gone by {@code now}. */
     Doubt lostBy(Instant now) {
-        return new Doubt(since, was, Optional.of(lostAt.orElse(now)), offset);
+        return new Doubt(since, was, Optional.of(lostAt.orElse(now)), offset, epoch);
     }
 
     /** Returns this doubt for a cluster that has the server's writes at most up to {@code time}. */
     Doubt noLaterThan(Instant time) {
-        return time.isBefore(since) ? new Doubt(time, was, lostAt, offset) : this;
+        return time.isBefore(since) ? new Doubt(time, was, lostAt, offset, epoch) : this;
     }
 
     /**
@@ -94,9 +103,20 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
         return fresh.offset > offset && credible ? fresh : this;
     }
 
-    /** Returns the doubt that is left once the cluster has all that a replica can have got from its primary. It may still have been elected. */
-    Doubt withoutWritesOfItsPrimary() {
-        return was == Was.CANDIDATE ? new Doubt(since, Was.REPLICA, lostAt, offset) : this;
+    /** Returns this doubt for a server that has come back with slots. */
+    Doubt ofPrimary() {
+        return new Doubt(since, Was.PRIMARY, lostAt, offset, epoch);
+    }
+
+    /**
+     * Returns the doubt that is left if the shard goes on with the data of the primary of {@code primaryEpoch}. In the same epoch, the cluster
+     * has all that a replica can have got from that primary. In a later one, the replica may have been elected out of sight and outvoted on its
+     * return. Its files are then a replica's again, and still have the writes that it took.
+     */
+    Doubt besidePrimaryOf(long primaryEpoch) {
+        return was == Was.CANDIDATE && epoch == primaryEpoch
+                ? new Doubt(since, Was.REPLICA, lostAt, offset, epoch)
+                : this;
     }
 
     /** True if a volume must be read before it may be deleted. That needs no note, so a write that Kubernetes refuses costs no data. */
@@ -140,19 +160,20 @@ record Doubt(Instant since, Was was, Optional<Instant> lostAt, long offset) {
             return true;
         }
         // No standalone replica takes over by itself.
-        return !situation.spec().isStandalone() && !hasPrimaryThatServesOn(volume, situation);
+        return !situation.spec().isStandalone()
+                && !agreedEpoch(volume, situation).equals(noted.map(Position::epoch));
     }
 
     /**
-     * True if the primary that a replica has followed still leads its shard. The replica would have needed the votes of most primaries to
-     * replace it. They are in sight, and the shard's epoch is the same, so they have not voted.
+     * Returns the epoch of the live primary of a volume's shard, while most primaries are in sight. A replica needs their votes to replace its
+     * primary, so none has been elected since that epoch began.
      */
-    static boolean hasPrimaryThatServesOn(Volume volume, Situation situation) {
-        Optional<Long> epoch = VolumeNotesRule.owner(volume, situation)
+    static Optional<Long> agreedEpoch(Volume volume, Situation situation) {
+        if (!situation.hasQuorum()) {
+            return Optional.empty();
+        }
+        return VolumeNotesRule.owner(volume, situation)
                 .map(primary -> primary.self().orElseThrow().epoch().value());
-        return situation.hasQuorum()
-                && epoch.isPresent()
-                && epoch.equals(ServerEnds.lastPosition(volume, situation).map(Position::epoch));
     }
 
     /** True if a volume's files show a promotion that the note lacks, or a primary's writes after {@link #since}. It must have been read. */

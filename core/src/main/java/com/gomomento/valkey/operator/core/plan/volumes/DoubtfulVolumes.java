@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
-import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -119,7 +118,7 @@ final class DoubtfulVolumes {
      */
     static void noteStart(CandidateVolume best, Outage outage, Situation situation, Draft draft) {
         Instant lastWrite = best.reading().orElseThrow().writtenAt();
-        // If no operator has seen its election, nobody knows since when it has missed the writes of the old primary.
+        // If no operator has seen its election, no note says since when it has missed the writes of the old primary.
         boolean electedUnseen = best.led()
                 && !ServerEnds.hasLed(best.volume(), situation)
                 && VolumeNotes.standing(best.volume()) != VolumeNotes.Standing.HEIR;
@@ -133,28 +132,37 @@ final class DoubtfulVolumes {
             }
             Doubt.Was was = ServerEnds.hasLed(other.volume(), situation) ? Doubt.Was.PRIMARY : Doubt.Was.REPLICA;
             Doubt doubt = Doubt.noted(other.volume())
-                    .orElse(new Doubt(lastWrite, was, Optional.empty(), 0))
+                    .orElse(Doubt.of(lastWrite, was, 0, other.volume(), situation))
                     .lostBy(situation.now())
                     .noLaterThan(lastWrite);
-            // A replica that was elected and then outvoted has the same epoch in its files, but not in its note.
-            boolean followed = other.epoch() == best.epoch()
-                    && ServerEnds.lastPosition(other.volume(), situation)
-                            .map(Position::epoch)
-                            .equals(Optional.of(best.epoch()));
-            if (best.led() && followed && !electedUnseen) {
-                doubt = doubt.withoutWritesOfItsPrimary();
+            if (best.led() && other.epoch() == best.epoch() && !electedUnseen) {
+                doubt = doubt.besidePrimaryOf(best.epoch());
             }
             // A successor's writes are missing from an older primary's volume, even if that was written to later.
             boolean succeeded = other.led() && other.slots().intersects(best.slots()) && other.epoch() > best.epoch();
-            if (succeeded
-                    || (electedUnseen
-                            && doubt.was() == Doubt.Was.PRIMARY
-                            && !doubt.since().isBefore(lastWrite))) {
+            if (succeeded) {
                 doubt = doubt.noLaterThan(Doubt.EVER);
+            } else if (electedUnseen
+                    && doubt.was() == Doubt.Was.PRIMARY
+                    && !doubt.since().isBefore(lastWrite)) {
+                doubt = doubt.noLaterThan(lastContact(best, other));
             }
             boolean clean = other.reading().isPresent() && !doubt.isConfirmedBy(other, situation);
             draft.volumes().note(other.volume(), Doubt.ANNOTATION, doubt.text());
             draft.volumes().note(other.volume(), Doubt.CLEAN, clean ? "true" : "");
         }
+    }
+
+    /**
+     * Returns the time up to which a successor has heard its old primary. When all pods are deleted, a primary hands over and ends, and its
+     * successor ends a moment later. Only the successor's {@code nodes.conf} tells that from an election behind a network partition. It tells
+     * nothing once the old primary has come back as a replica, because the pings were answered again.
+     */
+    private static Instant lastContact(CandidateVolume successor, CandidateVolume old) {
+        return successor
+                .nodes()
+                .flatMap(nodes ->
+                        old.position().map(position -> nodes.lastContacts().get(position.id())))
+                .orElse(Doubt.EVER);
     }
 }

@@ -51,7 +51,9 @@ final class ServerEnds {
         if (joined || alone) {
             notes.put(Doubt.ANNOTATION, "");
         } else if (doubt.isPresent()) {
-            notes.put(Doubt.ANNOTATION, afterReturn(doubt.get(), member, volume).text());
+            // A replica that was elected out of sight may be outvoted at any moment. Its note then looks like any
+            // replica's.
+            notes.put(Doubt.ANNOTATION, (member.ownsSlots() ? doubt.get().ofPrimary() : doubt.get()).text());
         } else if (member.ownsSlots() && !situation.hasQuorum()) {
             // The operator is in the minority with this primary, and the majority may elect one of its replicas.
             Map<NodeId, Instant> pings =
@@ -60,20 +62,10 @@ final class ServerEnds {
                     .flatMap(other -> other.nodeId().map(pings::get).stream())
                     .min(Comparator.naturalOrder())
                     .ifPresent(since -> notes.put(
-                            Doubt.ANNOTATION, new Doubt(since, Doubt.Was.PRIMARY, Optional.empty(), 0).text()));
+                            Doubt.ANNOTATION,
+                            Doubt.of(since, Doubt.Was.PRIMARY, 0, volume, situation)
+                                    .text()));
         }
-    }
-
-    /**
-     * A replica that was elected out of sight may be outvoted as soon as it is back. Its note and its files then look like those of any replica,
-     * so the doubt must remember that it has led, or that its shard's epoch has changed.
-     */
-    private static Doubt afterReturn(Doubt doubt, Member member, Volume volume) {
-        boolean sameEpoch = VolumeNotes.position(volume)
-                .map(Position::epoch)
-                .equals(Optional.of(VolumeNotesRule.position(member, true).epoch()));
-        boolean mayHaveLed = member.ownsSlots() || (doubt.was() == Doubt.Was.CANDIDATE && !sameEpoch);
-        return mayHaveLed ? new Doubt(doubt.since(), Doubt.Was.PRIMARY, doubt.lostAt(), doubt.offset()) : doubt;
     }
 
     /** True for a member that can't have taken over, and can't do so before its first full sync. */
@@ -93,7 +85,10 @@ final class ServerEnds {
         }
         if (lost && Doubt.hasLostItsSlotsUnseen(volume, situation)) {
             notes.put(
-                    Doubt.ANNOTATION, new Doubt(Doubt.EVER, Doubt.Was.PRIMARY, Optional.of(situation.now()), 0).text());
+                    Doubt.ANNOTATION,
+                    Doubt.of(Doubt.EVER, Doubt.Was.PRIMARY, 0, volume, situation)
+                            .lostBy(situation.now())
+                            .text());
             notes.put(Doubt.CLEAN, "");
             return;
         }
@@ -153,14 +148,12 @@ final class ServerEnds {
                 missed.isPresent() && isBesidePrimaries(volume, situation) ? Doubt.Was.CANDIDATE : Doubt.Was.REPLICA;
         // Without a witness, the present is the safe choice, because a death must not look like a loss.
         Doubt fresh =
-                new Doubt(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, Optional.empty(), offset);
+                Doubt.of(missed.orElse(situation.now()), led ? Doubt.Was.PRIMARY : replica, offset, volume, situation);
         boolean besideIt = replicas.stream().allMatch(its -> its.machine().equals(LastPod.machine(volume, situation)));
         Doubt doubt = noted.isPresent() && !VolumeNotes.has(volume, Doubt.CLEAN)
                 ? noted.get().updatedBy(fresh, besideIt)
                 : fresh;
-        if (Doubt.hasPrimaryThatServesOn(volume, situation)) {
-            doubt = doubt.withoutWritesOfItsPrimary();
-        }
+        doubt = Doubt.agreedEpoch(volume, situation).map(doubt::besidePrimaryOf).orElse(doubt);
         if (member.isPresent() && hasEndedBy(doubt.since(), member.get(), situation)) {
             notes.put(Doubt.CLEAN, Long.toString(doubt.since().getEpochSecond()));
         } else if (lost && doubt.lostAt().isEmpty()) {

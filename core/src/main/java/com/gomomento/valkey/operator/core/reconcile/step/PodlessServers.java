@@ -137,13 +137,13 @@ public final class PodlessServers {
         NodeId id = record.status().nodeId().get();
         boolean missed = false;
         for (NodeReport report : reports) {
-            if (report instanceof NodeReport.Reachable peer
-                    && peer.view().of(id).isPresent()) {
-                MemberBelief line = peer.view().of(id).get();
-                if (line.health() == MemberBelief.Health.OK && line.linkUp()) {
+            if (report instanceof NodeReport.Reachable peer) {
+                Optional<MemberBelief> line = peer.view().of(id);
+                if (line.filter(known -> known.health() == MemberBelief.Health.OK && known.linkUp())
+                        .isPresent()) {
                     return true;
                 }
-                missed |= !awaitsFirstCopy(peer, id);
+                missed |= line.isPresent() && !awaitsFirstCopy(peer, id);
             }
         }
         return !missed;

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
@@ -191,9 +192,10 @@ public final class NoSilentLoss extends Invariant {
             fate(claim).ifPresent(fate -> {
                 Map<String, String> notes = claim.claim().annotations();
                 fate.skippedByUser |= skipped.contains(fate.claim);
-                fate.notedAsLeading |=
-                        notes.getOrDefault(VolumeNotes.POSITION, "").contains("role=PRIMARY")
-                                || VolumeNotes.Standing.HEIR.name().equals(notes.get(VolumeNotes.STANDING));
+                fate.notedAsLeading |= VolumeNotes.position(notes.getOrDefault(VolumeNotes.POSITION, ""))
+                                .filter(noted -> noted.role() == Role.PRIMARY)
+                                .isPresent()
+                        || VolumeNotes.Standing.HEIR.name().equals(notes.get(VolumeNotes.STANDING));
                 fate.clusterUid = notes.getOrDefault(VolumeNotes.CLUSTER, "");
             });
         }

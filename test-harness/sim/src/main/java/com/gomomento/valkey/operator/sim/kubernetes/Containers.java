@@ -31,6 +31,9 @@ public interface Containers {
         return "";
     }
 
+    /** Sends SIGTERM to the server at this address. {@link #stop} follows at once. */
+    default void terminate(String ip) {}
+
     /** Ends the process at this address for good. Its data is lost. */
     void stop(String ip);
 }

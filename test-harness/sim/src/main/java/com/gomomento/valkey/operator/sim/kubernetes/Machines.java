@@ -383,7 +383,10 @@ public final class Machines {
         if (machine.filter(up::contains).isEmpty()) {
             return;
         }
-        container(pod.uid()).ifPresent(this::stop);
+        container(pod.uid()).ifPresent(container -> {
+            containers.terminate(container.ip());
+            stop(container);
+        });
         setState(
                 pod,
                 state -> state.finished() ? state : state.ended(new PodView.Exit("Completed", Optional.of(0), "")));

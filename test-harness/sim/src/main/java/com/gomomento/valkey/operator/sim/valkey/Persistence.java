@@ -9,8 +9,12 @@ import com.gomomento.valkey.operator.core.volume.Reading;
 import com.gomomento.valkey.operator.core.volume.Start;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.VolumeDirectives;
+import com.gomomento.valkey.operator.sim.Timeline;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** What a server with {@code appendonly yes} does with its {@link Disk}. */
 public final class Persistence {
@@ -134,6 +138,19 @@ public final class Persistence {
         return new Reading.Nodes(
                 new Position(server.id(), table.self.role, primary.configEpoch, primary.slots),
                 table.currentEpoch,
-                table.openSlots());
+                table.openSlots(),
+                lastContacts());
+    }
+
+    private Map<NodeId, Instant> lastContacts() {
+        Map<NodeId, Instant> contacts = new TreeMap<>();
+        for (Peer peer : server.table().others()) {
+            if (peer.isPrimary() && peer.slots.isEmpty()) {
+                contacts.put(
+                        peer.id,
+                        Timeline.BEGINNING.plusMillis(peer.pingedAt == Peer.NEVER ? network.now() : peer.pingedAt));
+            }
+        }
+        return contacts;
     }
 }

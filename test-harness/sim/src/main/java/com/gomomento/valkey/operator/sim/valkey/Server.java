@@ -349,6 +349,17 @@ public final class Server extends AdministeredServer {
                 || standalone.filter(Standalone::pausesWrites).isPresent();
     }
 
+    /** SIGTERM. With {@code shutdown-on-sigterm failover}, a primary tells a replica that has all its writes to take over. */
+    public void terminate() {
+        if (answers() && "failover".equals(directives().get("shutdown-on-sigterm"))) {
+            network.running().stream()
+                    .filter(replica -> replica.answers() && replica.inSyncWith(this) && network.reaches(this, replica))
+                    .filter(replica -> replica.offset() == offset())
+                    .findFirst()
+                    .ifPresent(replica -> replica.election().failover(Failover.FORCE));
+        }
+    }
+
     @Override
     void end() {
         super.end();

@@ -312,6 +312,11 @@ final class World {
             }
 
             @Override
+            public void terminate(String ip) {
+                network.at(ip).ifPresent(Server::terminate);
+            }
+
+            @Override
             public void stop(String ip) {
                 network.at(ip).ifPresent(server -> {
                     roster.find(server.id()).ifPresent(invariants::ending);

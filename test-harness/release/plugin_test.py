@@ -19,6 +19,7 @@ case $* in
         [ "$(wc -l <reads)" = 1 ] || sed -i 1d reads
         [ "$answer" != away ] && printf %s "$answer" ;;
     *"get valkeybackups"*) cat backups ;;
+    *"get deployments --all-namespaces"*) cat all-deployments ;;
     *"get deployments"*) cat deployments ;;
     *"get persistentvolumeclaims"*) cat claims ;;
     *"get pod/"*) sed "s/TOKEN/$(grep -o 'list-backups=[0-9]*' calls | tail -1 | cut -d= -f2)/" pod ;;
@@ -129,15 +130,19 @@ class Plugin(unittest.TestCase):
     def test_report_has_no_secret_and_status_reads_it(self) -> None:
         notes = {"kubectl.kubernetes.io/last-applied-configuration": "SECRET", "valkey.gomomento.com/directives": "requirepass SECRET"}
         self.given({"acl": [{"username": "app", "passwordHashes": ["SECRET"]}], "podAnnotations": {"token": "SECRET"},
-                    "bootstrap": {"import": {"address": "redis://app:SECRET@old:6379"}}},
+                    "bootstrap": {"import": {"address": "redis://app:SECRET@old:6379"}},
+                    "service": {"annotations": {"name": "SECRET"}}, "podLabels": {"team": "SECRET"}, "aFieldOfTomorrow": ["SECRET"]},
                    {"state": "Active", "message": "it is '" + "ab" * 32 + "'", "specInForce": [{"spec": "SECRET"}],
-                    "config": {"directives": ["tls-key-file-pass: SECRET"], "image": {"modules": [{"args": ["SECRET"]}]}}},
+                    "config": {"directives": ["tls-key-file-pass: SECRET\nSECRET"], "image": {"modules": [{"args": ["SECRET"]}]}}},
                    {"kind": "Pod", "metadata": OWNED | {"name": "orders-f0000", "annotations": notes},
-                    "spec": {"containers": [{"env": [{"name": "TOKEN", "value": "SECRET"}]}]}})
+                    "spec": {"containers": [{"env": [{"name": "TOKEN", "value": "SECRET"}], "image": "proxy:1", "command": ["sh", "-c", "SECRET"],
+                                             "livenessProbe": {"httpGet": {"path": "/?token=SECRET"}}}]},
+                    "status": {"containerStatuses": [{"state": {"terminated": {"exitCode": 7, "message": "SECRET"}}}]}})
         file = self.folder / "report.json"
         self.run_plugin("report", "orders", str(file))
         self.assertNotRegex(file.read_text(), "SECRET|abab")
-        self.assertIn("orders-f0000", file.read_text())
+        for kept in "orders-f0000", "proxy:1", "tls-key-file-pass", '"exitCode": 7':
+            self.assertIn(kept, file.read_text())
         self.assertIn("shop/orders is Active", self.run_plugin("status", "orders", "-f", str(file))[0])
 
     def test_backup_is_completed_by_the_shell(self) -> None:
@@ -215,6 +220,35 @@ class Plugin(unittest.TestCase):
         self.assertEqual([], self.run_plugin("explain", "orders", "-f", str(self.folder / "objects"))[1:])
         (self.folder / "deployments").write_text(json.dumps({"items": [{"status": {"replicas": 1}}]}))
         self.assertEqual("No operator runs, so the status is old and nothing is repaired.", self.run_plugin("status", "orders")[1])
+
+    def test_an_operator_that_was_uninstalled_is_missed_at_once(self) -> None:
+        (self.folder / "deployments").write_text(json.dumps({"items": []}))
+        self.assertEqual([], self.run_plugin("explain", "orders")[1:], "it may be in a namespace that the user can't read")
+        (self.folder / "all-deployments").write_text(json.dumps({"items": [{"status": {"readyReplicas": 1}}]}))
+        self.assertEqual([], self.run_plugin("explain", "orders")[1:])
+        (self.folder / "all-deployments").write_text(json.dumps({"items": []}))
+        self.assertIn("No Deployment of the operator was found", self.run_plugin("explain", "orders")[1])
+
+    def test_a_shard_has_one_primary(self) -> None:
+        def node(name: str, lifecycle: str) -> Tree:
+            return {"kind": "ValkeyNode", "metadata": OWNED | {"name": name}, "spec": {"shard": 0}, "status": {"role": "primary", "lifecycle": lifecycle}}
+
+        nodes = [node("dead", "Active"), node("heir", "Active"), node("new", "Joining")]
+        self.given({}, {"nodes": [{"name": "dead", "shard": 0}, {"name": "heir", "shard": 0, "slots": "0-16383"}]}, *nodes)
+        self.assertEqual([["dead", "former-primary"], ["heir", "primary"], ["new", "-"]],
+                         [line.split()[1:3] for line in self.run_plugin("status", "orders")[-3:]])
+
+    def test_global_flags_reach_each_kubectl_and_each_printed_command(self) -> None:
+        flags = ["--context", "my prod", "--as=admin", "--insecure-skip-tls-verify", "-v2", "--token", "SECRET"]
+        printed = " --context my\\ prod --as=admin --insecure-skip-tls-verify -v2 --token=..."
+        self.given(STORE, {"conditions": [{"type": "DataLost", "status": "True", "message": "to acknowledge it: kubectl annotate -n shop x"}]})
+        self.assertTrue(self.run_plugin("restore", "orders", "monday", "--yes", "--no-wait", "-n", "shop", *flags)[-1].endswith(
+            f"kubectl annotate valkeycluster/orders valkey.gomomento.com/restore- -n shop{printed}"))
+        self.assertIn(f"kubectl annotate{printed} -n shop x", self.run_plugin("explain", "orders", *flags)[-1])
+        self.assertIn(f"kubectl valkey explain{printed} orders -nshop", self.run_plugin("status", "orders", "-nshop", *flags)[1])
+        self.run_plugin("restore", "orders", "--namespace=shop", *flags, fails=f"kubectl valkey backups orders --namespace=shop{printed}")
+        self.assertEqual([], [call for call in (self.folder / "calls").read_text().splitlines() if " ".join(flags) not in call])
+        self.run_plugin("status", "orders", "--contxt=prod", fails="option --contxt=prod is not known")
 
     def test_logs_has_the_lines_of_all_operators_in_their_order(self) -> None:
         lines = [json.dumps({"timestamp": time, "level": "INFO", "span": {"object.ref": f"ValkeyCluster/{name}.shop"}, "fields": {"message": text}})

@@ -1398,7 +1398,7 @@ spec:
                     name: {type: string, description: Name of the ValkeyConfig.}
                     phase:
                       type: string
-                      description: How far the cluster has come with it. Skipped means that it was Invalid before, and still is.
+                      description: How far the cluster has come with it. Skipped means that something else holds it up, so no other cluster waits for it.
                       enum: [Starting, Updating, Failed, Skipped, Done]
                     changes:
                       type: array

@@ -30,7 +30,7 @@ public record AppliedConfig(SharedConfig config, Phase phase, List<String> chang
         UPDATING("Updating"),
         /** The change can't run, or the cluster has needed help since it began. */
         FAILED("Failed"),
-        /** The cluster was Invalid before the change and still is, so its state says nothing about the change. */
+        /** The cluster is being restored or imported, or has needed a person since before the change. No other cluster waits for it. */
         SKIPPED("Skipped"),
         /** The cluster has been Active with the change. */
         DONE("Done");

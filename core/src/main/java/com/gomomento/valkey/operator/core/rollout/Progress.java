@@ -46,9 +46,10 @@ public final class Progress {
         if (before.isEmpty() || plan.status().state() == ClusterState.ACTIVE) {
             return planned.map(AppliedConfig::done);
         }
-        boolean wasInvalid = published.orElseThrow().state() == ClusterState.INVALID;
+
         AppliedConfig taken = take(before.get(), planned.get());
-        return Optional.of(new AppliedConfig(taken.config(), phase(taken.phase(), wasInvalid, plan), taken.changes()));
+        return Optional.of(new AppliedConfig(
+                taken.config(), phase(taken.phase(), published.orElseThrow(), plan), taken.changes()));
     }
 
     /** Returns {@code status.config} for a cluster whose turn has come. */
@@ -72,19 +73,37 @@ public final class Progress {
     }
 
     /** A failure stays until the cluster is Active, so that no other cluster begins between two attempts or after a restart. */
-    private static Phase phase(Phase before, boolean wasInvalid, Plan plan) {
+    private static Phase phase(Phase before, ClusterStatus published, Plan plan) {
         return switch (before) {
             case DONE, FAILED -> before;
             case STARTING, SKIPPED ->
-                wasInvalid && plan.status().state() == ClusterState.INVALID ? Phase.SKIPPED : underWay(plan);
+                isStuck(published)
+                                && isStuck(plan.status())
+                                && published.state() == plan.status().state()
+                        ? Phase.SKIPPED
+                        : underWay(plan);
             case UPDATING -> underWay(plan);
         };
     }
 
+    /** True if a cluster needs a person. If it did so before its turn, that says nothing about the change. */
+    private static boolean isStuck(ClusterStatus status) {
+        return status.state() == ClusterState.INVALID || status.state() == ClusterState.FAILED || isDown(status);
+    }
+
+    /** True if a shard has no primary, for example while it waits for a volume or for the decision to restore it. */
+    private static boolean isDown(ClusterStatus status) {
+        return status.condition(ClusterStatus.AVAILABLE)
+                .filter(available -> !available.holds())
+                .isPresent();
+    }
+
     private static Phase underWay(Plan plan) {
-        return plan.ledger().doubt().isPresent()
-                        || plan.reasons().stream().map(Reason::kind).anyMatch(FAILURES::contains)
-                ? Phase.FAILED
-                : Phase.UPDATING;
+        if (plan.ledger().doubt().isPresent()
+                || plan.reasons().stream().map(Reason::kind).anyMatch(FAILURES::contains)) {
+            return Phase.FAILED;
+        }
+        // An import may follow its source for days, and a restore may take hours.
+        return plan.status().unfinishedFill().isPresent() ? Phase.SKIPPED : Phase.UPDATING;
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * @param generation of the ValkeyConfig that this describes
  * @param updated clusters that have all changes
  * @param updating clusters that are getting a change
- * @param waiting clusters that have not begun, or that are Invalid for another reason
+ * @param waiting clusters that have not begun, or that are held up by something else
  * @param failed clusters that can't run with a change
  */
 public record Report(

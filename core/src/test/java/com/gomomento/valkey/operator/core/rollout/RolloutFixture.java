@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -79,6 +80,15 @@ abstract class RolloutFixture {
 
     /** Takes the cluster's turn if it has come, and then notes a plan with this result. */
     void step(String name, ClusterState state, Reason.Kind... reasons) {
+        step(name, state, List.of(), StatusDetails.NONE, reasons);
+    }
+
+    void step(
+            String name,
+            ClusterState state,
+            List<ClusterStatus.Condition> conditions,
+            StatusDetails details,
+            Reason.Kind... reasons) {
         ClusterDeclaration declaration = cluster(name).declaration();
         if (mayBegin().contains(name) && Restrictions.allow(declaration, catalog())) {
             AppliedConfig begun = Progress.begin(
@@ -86,7 +96,7 @@ abstract class RolloutFixture {
             publish(name, status(name).withRollout(Optional.of(begun), Optional.empty()));
         }
         ClusterStatus status =
-                new ClusterStatus(state, "", 1, List.of(), 2, List.of(), 2, 2, 16384, Optional.empty(), "");
+                new ClusterStatus(state, "", 1, conditions, 2, List.of(), 2, 2, 16384, Optional.empty(), "", details);
         Plan plan = new Plan(
                 List.of(),
                 status,

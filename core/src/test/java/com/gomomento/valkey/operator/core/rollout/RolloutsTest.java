@@ -2,12 +2,16 @@ package com.gomomento.valkey.operator.core.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.RolloutOrder;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.Reason;
+import com.gomomento.valkey.operator.core.plan.StatusDetails;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,6 +123,38 @@ class RolloutsTest extends RolloutFixture {
         configs.put("base", config(Optional.empty(), directives));
 
         assertThat(planned("a").directives()).isEqualTo(waits ? Map.of("maxclients", "1000") : directives);
+    }
+
+    @Test
+    void anImportHoldsNobodyUpUnlessTheChangeBreaksIt() {
+        StatusDetails importing =
+                StatusDetails.NONE.withFill(Optional.of(Fill.begin(MoverUser.IMPORT, Optional.empty(), 0)));
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        newImage();
+
+        step("a", ClusterState.UPDATING, List.of(), importing, Reason.Kind.PROGRESS);
+        assertThat(mayBegin()).containsExactly("b");
+        assertThat(report("blue").waiting()).contains(key("a"));
+
+        step("a", ClusterState.UPDATING, List.of(), importing, Reason.Kind.CRASHING);
+        assertThat(reason("b")).isEqualTo(Turn.STOPPED);
+    }
+
+    @Test
+    void aClusterThatWasDownBeforeItsTurnHoldsNobodyUpUntilItIsBack() {
+        List<ClusterStatus.Condition> down =
+                List.of(new ClusterStatus.Condition(ClusterStatus.AVAILABLE, false, "NotServing", ""));
+        Stream.of("a", "b").forEach(name -> add(name, "blue", ""));
+        step("a", ClusterState.UPDATING, down, StatusDetails.NONE, Reason.Kind.BLOCKED);
+        newImage();
+
+        step("a", ClusterState.UPDATING, down, StatusDetails.NONE, Reason.Kind.BLOCKED);
+        assertThat(mayBegin()).containsExactly("b");
+
+        step("a", ClusterState.UPDATING, Reason.Kind.PROGRESS);
+        step("a", ClusterState.UPDATING, down, StatusDetails.NONE);
+        step("a", ClusterState.UPDATING, down, StatusDetails.NONE);
+        assertThat(reason("b")).as("this outage may come from the change").isEqualTo("MaxClusters");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package com.gomomento.valkey.operator.core.plan;
 
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
+import com.gomomento.valkey.operator.core.plan.status.Outages;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +33,11 @@ public final class LedgerDetails {
     /** Returns the epoch to which primaries are being raised, if they are. */
     public Optional<EpochFloor> epochFloor() {
         return epochFloor;
+    }
+
+    /** Returns for how many seconds a primary was out of service, if that is over. */
+    public Optional<Long> secondsOfOutage(NodeName primary) {
+        return memories.get(Outages.OF_PRIMARIES, primary).flatMap(Outages.Outage::seconds);
     }
 
     Memories memories() {

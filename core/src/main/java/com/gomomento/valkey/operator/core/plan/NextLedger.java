@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;
 import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
+import com.gomomento.valkey.operator.core.plan.status.Outages;
 import com.gomomento.valkey.operator.core.plan.status.TimeLeft;
 import com.gomomento.valkey.operator.core.plan.status.VolumeHealth;
 import java.time.Instant;
@@ -124,6 +125,7 @@ final class NextLedger {
                 .with(RestoreRequestRule.ADVANCED, RestoreRequestRule.advanced(situation))
                 .with(BrokenSidecars.FAILED_STARTS, BrokenSidecars.failedStarts(situation))
                 .with(BrokenSidecars.EXITS, BrokenSidecars.exits(situation))
+                .with(Outages.OF_PRIMARIES, Outages.next(situation))
                 .with(LongWait.WAITS, LongWait.waits(situation, draft));
     }
 

@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.plan.config.AccessRule;
 import com.gomomento.valkey.operator.core.plan.config.DirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.ModulesRule;
 import com.gomomento.valkey.operator.core.plan.config.SafeCopiesRule;
+import com.gomomento.valkey.operator.core.plan.config.UninheritedDirectivesRule;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.ObservedCluster;
 import com.gomomento.valkey.operator.core.plan.peers.FollowRule;
@@ -133,7 +134,8 @@ public final class Planner {
                     new AppendOnlyFileRule(),
                     new ResizeRule(),
                     new SafeCopiesRule(),
-                    new ModulesRule()),
+                    new ModulesRule(),
+                    new UninheritedDirectivesRule()),
             new Group("Rolling updates and removals", new RollRule(), new RetireRule()),
             // These act only if no rule before them has anything to do.
             new Group("Spreading over Kubernetes nodes", new SpreadRule(), new MoveApartRule()),

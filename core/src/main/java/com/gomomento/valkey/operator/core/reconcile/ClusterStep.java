@@ -25,6 +25,7 @@ import com.gomomento.valkey.operator.core.reconcile.rescue.NodeWatch;
 import com.gomomento.valkey.operator.core.reconcile.rescue.UrgentFailovers;
 import com.gomomento.valkey.operator.core.reconcile.standalone.StandaloneShard;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
+import com.gomomento.valkey.operator.core.reconcile.step.ChangedDefaults;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
 import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
 import com.gomomento.valkey.operator.core.reconcile.step.Execution;
@@ -171,7 +172,8 @@ final class ClusterStep {
         if (answers.isEmpty()) {
             KubernetesView view = standalone.map(StandaloneShard::view).orElse(cluster.view());
             Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
-            answers = Optional.of(standalone.map(shard -> shard.whole(seen)).orElse(seen));
+            Observation whole = standalone.map(shard -> shard.whole(seen)).orElse(seen);
+            answers = Optional.of(ChangedDefaults.withoutUnchanged(whole, context.targets()));
         }
         return answers.get();
     }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.volume;
 
+import java.util.Optional;
+
 /** The volume that a new member's server keeps its files on. */
 public sealed interface MemberVolume {
 
@@ -11,8 +13,15 @@ public sealed interface MemberVolume {
      * the labels of the member's shard, and the annotations {@link VolumeNotes#ofNew}.
      *
      * @param owned true if Kubernetes is to delete it with the cluster
+     * @param unwritten the claim of an earlier try, which may be used in place of a new one. It first gets the annotations
+     *     {@link VolumeNotes#ofNextTry}, unless it has changed. So only one member takes it.
      */
-    record Empty(Storage storage, boolean owned) implements MemberVolume {
+    record Empty(Storage storage, boolean owned, Optional<Volume> unwritten) implements MemberVolume {
+
+        /** Creates a volume that needs a new claim. */
+        public Empty(Storage storage, boolean owned) {
+            this(storage, owned, Optional.empty());
+        }
 
         @Override
         public Storage.Fsync fsync() {

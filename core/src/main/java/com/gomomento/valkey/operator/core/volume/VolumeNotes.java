@@ -25,6 +25,14 @@ public final class VolumeNotes {
     /** The member for which the volume was made. */
     public static final String MEMBER = PREFIX + "member";
 
+    /** {@link #FREE} once a server has ended on the volume before it could write, and another word while the next member tries it. */
+    public static final String UNWRITTEN = PREFIX + "unwritten";
+
+    /** A value of {@link #UNWRITTEN}. */
+    public static final String FREE = "free";
+
+    private static final String TAKEN = "taken";
+
     /** The {@link Position} of its server, as the operator last saw it. */
     public static final String POSITION = PREFIX + "position";
 
@@ -69,6 +77,16 @@ public final class VolumeNotes {
     /** Returns the annotations of a new volume. */
     public static SortedMap<String, String> ofNew(String clusterUid, ClusterMode mode, NodeName member) {
         return new TreeMap<>(Map.of(CLUSTER, clusterUid, MODE, mode.name(), MEMBER, member.value()));
+    }
+
+    /** Returns the annotations with which a new member takes a volume that no server has written to. */
+    public static SortedMap<String, String> ofNextTry(NodeName member) {
+        return new TreeMap<>(Map.of(UNWRITTEN, TAKEN, MEMBER, member.value(), STANDING, ""));
+    }
+
+    /** True if a volume has the annotations {@link #ofNextTry} for this member. */
+    public static boolean isTakenBy(Volume volume, NodeName member) {
+        return text(volume, UNWRITTEN).equals(TAKEN) && text(volume, MEMBER).equals(member.value());
     }
 
     /** Returns an annotation of a volume; empty text if it has none. */

@@ -45,7 +45,12 @@ record MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
             case null -> pod(owner, member, Optional.empty());
             case MemberVolume.Old old ->
                 pod(owner, member, Optional.of(new VolumePods.Mount(old.start().volume(), volumes.preparer())));
-            case MemberVolume.Empty empty -> onNewClaim(owner, member, Volume.nameOf(member.name(), node.uid()), empty);
+            case MemberVolume.Empty empty ->
+                onNewClaim(
+                        owner,
+                        member,
+                        empty.unwritten().map(Volume::name).orElseGet(() -> Volume.nameOf(member.name(), node.uid())),
+                        empty);
         };
     }
 

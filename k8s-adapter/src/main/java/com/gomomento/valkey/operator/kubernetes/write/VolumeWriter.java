@@ -59,9 +59,18 @@ public record VolumeWriter(ApiServer api, Mirror mirror, OwnedWriter writer, Mov
         return image.get();
     }
 
-    /** Creates the claim of a new member. Returns a result if its pod is not to be created now. */
+    /** Creates the claim of a new member, or takes that of an earlier try. Returns a result if its pod is not to be created now. */
     Optional<ActionResult> create(
             ClusterDeclaration owner, CreateMember member, String claim, MemberVolume.Empty volume) {
+        if (volume.unwritten().isPresent()) {
+            Volume earlier = volume.unwritten().get();
+            if (VolumeNotes.isTakenBy(earlier, member.name())) {
+                return Optional.empty();
+            }
+            ActionResult taken =
+                    mark(owner, new VolumeAction.Mark(earlier, VolumeNotes.ofNextTry(member.name()), volume.owned()));
+            return taken instanceof ActionResult.Applied ? Optional.empty() : Optional.of(taken);
+        }
         ObjectName name = name(owner, claim);
         Map<String, Object> manifest = VolumeClaimManifests.claim(owner, member, name, volume);
         Answer answer = writer.post(ResourceKind.CLAIM, owner, name.namespace(), manifest);

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.valkey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.declare.OwnedDirectives;
+import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.directive.Syntax;
@@ -97,6 +98,15 @@ class DirectiveTableIT extends RealServers {
                 }
             }
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theDefaultsAreThoseOfAServer(Release release) {
+        assertThat(told(servers.start(release), "*"))
+                .containsKeys(Defaults.names().toArray(String[]::new))
+                .allSatisfy((name, value) ->
+                        assertThat(Defaults.isOther(name, value)).as(name).isFalse());
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
+import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -159,10 +160,11 @@ public final class DirectivesRule implements Rule.Change {
         Set<String> users = member.pod().map(config::notedNames).orElse(Set.of());
         member.answer()
                 .ifPresent(answer -> answer.directives().forEach((name, value) -> {
-                    boolean own = ServerConfig.isOfCopies(name)
+                    boolean askedAnyway = ServerConfig.isOfCopies(name)
                             || Announcement.DIRECTIVES.contains(name)
-                            || LoadDirectives.NAMES.contains(name);
-                    if (!own || users.contains(name)) {
+                            || LoadDirectives.NAMES.contains(name)
+                            || (Defaults.names().contains(name) && RunningDirectives.noted(member));
+                    if (!askedAnyway || users.contains(name)) {
                         words.put(name, value);
                     }
                 }));

@@ -40,6 +40,10 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     private static final Pattern REPAIR_ADVICE =
             Pattern.compile("(: make a backup of your AOF file|\\. You can: 1\\) Make a backup).*");
 
+    /** What a server logs if it may not create its first files, or enter their folder. */
+    private static final Pattern UNWRITABLE =
+            Pattern.compile("(nodes\\.conf|append-only|'dir ).*(Permission denied|Read-only file system)");
+
     private static final int MOST_CAUSES = 3;
 
     /** What the server's last lines blame. */
@@ -49,7 +53,9 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
         AOF_COMMAND,
         /** It has ended with exit code 0 and without a message. */
         SILENT_SUCCESS,
-        OTHER
+        OTHER,
+        /** It may not write to its volume. */
+        VOLUME
     }
 
     /** Creates an exit that blames nothing in particular. */
@@ -112,6 +118,9 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     }
 
     private static ServerExit quoting(String serversLines) {
+        if (UNWRITABLE.matcher(serversLines).find()) {
+            return new ServerExit(serversLines, Cause.VOLUME, Optional.empty());
+        }
         return new ServerExit(
                 serversLines,
                 BAD_DIRECTIVES.matcher(serversLines).find() ? Cause.DIRECTIVES : Cause.OTHER,
@@ -120,6 +129,10 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
 
     /** Returns the text for users, with an explanation of exit code 0. If the image's release is not {@code said}, it reports only that. */
     public String explained(ServerVersion said) {
+        if (cause == Cause.VOLUME) {
+            return words
+                    + "; servers run as user 999 and group 999 unless the platform assigns other ids, and Kubernetes applies no fsGroup to some volumes, such as hostPath and NFS; let that user write to the volume";
+        }
         // A server checks a file that it can't load, and ends with the result of that check, which skips the data
         // of modules. Kubernetes keeps no last lines of a container that ended with 0.
         return cause == Cause.SILENT_SUCCESS

@@ -53,7 +53,7 @@ public final class ForgetRule implements Rule.Repair {
                 return;
             }
             if (mayBeElectedUnseen(id, situation)) {
-                draft.waitUntil(Situation.QUORUM);
+                draft.waitUntil(situation.quorum());
                 return;
             }
             if (!dead(id, lines, situation)) {

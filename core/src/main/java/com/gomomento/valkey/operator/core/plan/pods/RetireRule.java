@@ -356,7 +356,7 @@ public final class RetireRule implements Rule.Repair {
             return Optional.of("every slot has an owner");
         }
         if (!situation.hasQuorum()) {
-            return Optional.of(Situation.QUORUM);
+            return Optional.of(situation.quorum());
         }
         Optional<Member> silent = shard.standing().stream()
                 .filter(member -> !member.live() && !Removal.isUnknownAndUnneeded(member, situation))

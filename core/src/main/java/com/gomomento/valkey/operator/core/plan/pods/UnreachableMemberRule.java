@@ -76,6 +76,9 @@ public final class UnreachableMemberRule implements Rule.Repair {
                 draft.act(new KubernetesAction.DeletePod(pod, GRACE_SECONDS));
             } else if (situation.members().size() == 1) {
                 draft.waitUntil(member.name() + " answers again, or Kubernetes reports that it has stopped");
+            } else if (situation.spec().isStandalone()) {
+                draft.waitUntil("the other pods miss " + member.name()
+                        + " and have all its data, or Kubernetes reports that it has stopped");
             } else {
                 draft.waitUntil("most primaries call " + member.name()
                         + " failed and other pods have all its data, or Kubernetes reports that it has stopped");

@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import java.time.Duration;
@@ -87,7 +88,9 @@ public final class NewMembers {
                 .spec()
                 .storage()
                 .map(storage -> member.on(new MemberVolume.Empty(
-                        storage, storage.whenDeleted() == Storage.WhenDeleted.DELETE || Filling.isNew(situation))))
+                        storage,
+                        storage.whenDeleted() == Storage.WhenDeleted.DELETE || Filling.isNew(situation),
+                        UnwrittenVolumes.forMember(name, shard.id(), situation))))
                 .orElse(member);
     }
 

@@ -112,7 +112,7 @@ public final class Removal {
             return Optional.of("it is clear whether " + member.name() + " takes over");
         }
         if (!situation.hasQuorum()) {
-            return Optional.of(Situation.QUORUM);
+            return Optional.of(situation.quorum());
         }
         if (hasSlots(member, situation)) {
             return Optional.of("no other pod believes that " + member.name() + " has slots");

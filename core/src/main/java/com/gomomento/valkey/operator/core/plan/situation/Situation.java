@@ -210,9 +210,14 @@ public record Situation(
      */
     public Optional<String> obstacle() {
         if (!hasQuorum) {
-            return Optional.of(QUORUM);
+            return Optional.of(quorum());
         }
         return slotsMove() && !StalledMoves.awaitUpgrade(this) ? Optional.of(NO_MOVES) : Optional.empty();
+    }
+
+    /** Returns what {@link #hasQuorum} means for this cluster, as a clause. */
+    public String quorum() {
+        return spec.isStandalone() ? "the primary answers and serves clients" : QUORUM;
     }
 
     /** Returns the names of the directives that the user has set, in the spec or on this pod. The operator leaves them alone. */

@@ -33,7 +33,20 @@ final class Availability {
                 .filter(Member::serves)
                 .map(Member::slots)
                 .toList());
-        if (situation.missing().servedInAll().minus(refusing).plus(serving).equals(SlotSet.ALL)) {
+        // Links count as up for many seconds after a primary has fallen silent. Its replicas notice sooner that nothing
+        // arrives.
+        SlotSet missed = SlotSet.union(situation.members().values().stream()
+                .filter(member -> member.silent()
+                        && Outages.missedSeconds(member, situation).orElse(0L) > 0)
+                .flatMap(member -> member.nodeId().map(situation::believedSlots).stream())
+                .toList());
+        if (situation
+                .missing()
+                .servedInAll()
+                .minus(refusing)
+                .minus(missed)
+                .plus(serving)
+                .equals(SlotSet.ALL)) {
             return new ClusterStatus.Condition(ClusterStatus.AVAILABLE, true, "Serving", "");
         }
         if (!situation.hasBeenActive()) {

@@ -167,7 +167,9 @@ final class ClusterDiagnosis {
         boolean anyAnswers = situation.members().values().stream()
                 .anyMatch(
                         member -> member.live() || (!member.lost() && member.report() instanceof NodeReport.Reachable));
-        if (!anyAnswers && ready > 0) {
+        // A server that accepts connections or answers with an error has a Kubernetes node and a network that work.
+        boolean anyIsBusy = situation.members().values().stream().anyMatch(MemberDiagnosis::isBusy);
+        if (!anyAnswers && !anyIsBusy && ready > 0) {
             // No server is left to tell whether the servers or the network are the problem.
             draft.because(
                     Reason.Kind.UNSERVED,

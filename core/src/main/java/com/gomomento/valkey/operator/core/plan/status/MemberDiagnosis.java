@@ -196,8 +196,17 @@ final class MemberDiagnosis {
                 Reason.Kind.SILENT,
                 "pod " + member.name() + " has not answered the operator since "
                         + since.truncatedTo(ChronoUnit.SECONDS)
-                        + why(member) + machine
+                        + why(member) + (member.hangs() ? "; it accepts connections, as during a slow command" : "")
+                        + (isBusy(member) ? "" : machine)
                         + (known && situation.missing().reachedByPeers(member) ? ", and the other pods reach it" : ""));
+    }
+
+    /** True if a server that does not answer is known to run and to be within reach. */
+    static boolean isBusy(Member member) {
+        return member.hangs()
+                || (member.silent()
+                        && member.report() instanceof NodeReport.Unreachable silence
+                        && silence.reason() == NodeReport.Unreachable.Reason.COMPLAINS);
     }
 
     /** A standalone primary stops when it hands over, a moment before Kubernetes says so. */

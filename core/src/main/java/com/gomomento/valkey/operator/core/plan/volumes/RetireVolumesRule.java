@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
 import com.gomomento.valkey.operator.core.plan.situation.ViewAgreement;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -29,7 +30,7 @@ import java.util.TreeMap;
  * run out of sight, the volume stays until it has been read. If it then has writes that the cluster lacks, skip it and report them.
  *
  * <p>Evidence: the shard's primary serves, has a higher epoch, and has its data on its disk. If the shard has no slots, other shards serve
- * them all. A volume that the user has skipped is never deleted.
+ * them all. A volume that the user has skipped is never deleted. One of the {@link UnwrittenVolumes} stays for the next try.
  *
  * <p>Guard: the volume has not changed, and these primaries still own slots.
  *
@@ -51,6 +52,7 @@ public final class RetireVolumesRule implements Rule.Repair {
         for (Volume volume : volumes.own()) {
             if (volume.terminating()
                     || volume.stranger().isPresent()
+                    || UnwrittenVolumes.awaitsNextTry(volume, situation)
                     || !volumes.user(volume).map(situation.missing()::remnant).orElse(true)) {
                 continue;
             }
@@ -154,7 +156,7 @@ public final class RetireVolumesRule implements Rule.Repair {
 
     private static Optional<String> obstacle(Volume volume, Shard shard, List<Member> witnesses, Situation situation) {
         if (!situation.hasQuorum() || !witnesses.stream().allMatch(Member::serves)) {
-            return Optional.of(Situation.QUORUM);
+            return Optional.of(situation.quorum());
         }
         if (shard.owner().isEmpty()) {
             boolean drained = situation.cluster().servedSlots().equals(SlotSet.ALL)

@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.plan.Action;
+import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -12,6 +14,8 @@ import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
+import com.gomomento.valkey.operator.core.plan.situation.UnwrittenVolumes;
+import com.gomomento.valkey.operator.core.volume.MemberVolume;
 import com.gomomento.valkey.operator.core.volume.Position;
 import com.gomomento.valkey.operator.core.volume.Storage;
 import com.gomomento.valkey.operator.core.volume.Volume;
@@ -41,10 +45,7 @@ public final class VolumeNotesRule implements Rule.Repair {
     @Override
     public void apply(Situation situation, Draft draft) {
         for (Volume volume : situation.cluster().volumes().own()) {
-            if (volume.terminating()
-                    || draft.actions().stream()
-                            .anyMatch(action -> action instanceof VolumeAction.Delete delete
-                                    && delete.volume().equals(volume))) {
+            if (volume.terminating() || draft.actions().stream().anyMatch(action -> needsUnchanged(action, volume))) {
                 continue;
             }
             SortedMap<String, String> notes = seen(volume, situation, draft);
@@ -62,6 +63,16 @@ public final class VolumeNotesRule implements Rule.Repair {
         }
     }
 
+    private static boolean needsUnchanged(Action action, Volume volume) {
+        return switch (action) {
+            case VolumeAction.Delete delete -> delete.volume().equals(volume);
+            case KubernetesAction.CreateMember member ->
+                member.details().volume().orElse(null) instanceof MemberVolume.Empty empty
+                        && empty.unwritten().equals(Optional.of(volume));
+            default -> false;
+        };
+    }
+
     private static SortedMap<String, String> seen(Volume volume, Situation situation, Draft draft) {
         SortedMap<String, String> notes = new TreeMap<>(LastPod.resealed(volume, situation));
         Optional<Member> user = situation.cluster().volumes().user(volume).filter(member -> !member.lost());
@@ -75,6 +86,9 @@ public final class VolumeNotesRule implements Rule.Repair {
             describe(user.get(), volume, notes, situation, draft);
             ServerEnds.noteLive(user.get(), volume, notes, situation);
             return notes;
+        }
+        if (UnwrittenVolumes.isUnwritten(volume, situation)) {
+            notes.put(VolumeNotes.UNWRITTEN, VolumeNotes.FREE);
         }
         PrimaryEndpointSlice.correction(volume, situation)
                 .ifPresent(position -> notes.put(VolumeNotes.POSITION, VolumeNotes.text(position)));
@@ -115,6 +129,7 @@ public final class VolumeNotesRule implements Rule.Repair {
         notes.put(StartSpec.FAILED, "");
         notes.put(RoomForRecovery.MADE, "");
         notes.put(BLANK, "");
+        notes.put(VolumeNotes.UNWRITTEN, "");
         notes.put(VolumeNotes.OUTLIVED_SKIP, new SkippedVolumes(situation).outlived(volume));
         notes.put(
                 VolumeNotes.STANDING,

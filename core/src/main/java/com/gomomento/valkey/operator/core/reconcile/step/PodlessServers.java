@@ -57,7 +57,9 @@ public final class PodlessServers {
             Optional<Trust> tls,
             KubernetesView view,
             SortedMap<NodeName, Ledger.End> endings) {
-        SortedMap<NodeName, NodeReport> reports = valkey.observe(List.copyOf(targets.values()));
+        SortedMap<NodeName, NodeReport> reports = valkey.observe(targets.values().stream()
+                .map(target -> ChangedDefaults.ask(target, view))
+                .toList());
         SortedMap<NodeName, Target> suspects = suspects(view, reports.values(), endings);
         if (suspects.isEmpty()) {
             return reports;

@@ -26,6 +26,7 @@ public final class TurningPoints {
             events.addAll(
                     FailoverEvents.between(last, after, plan.ledger().pending().keySet()));
             ofAvailability(last, after).ifPresent(events::add);
+            events.addAll(FailoverEvents.briefOutages(last, after, plan.ledger()));
             ofRestore(last, after).ifPresent(events::add);
         });
         ofRestoreRequest(before.flatMap(last -> last.details().restoreRequest()), after)

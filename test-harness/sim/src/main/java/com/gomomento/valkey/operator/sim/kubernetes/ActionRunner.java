@@ -123,8 +123,11 @@ final class ActionRunner {
     private ActionResult createPod(ClusterDeclaration owner, CreateMember member, Stored node) {
         ObjectKey podKey = ObjectKey.pod(owner.key(), member.name());
         Optional<MemberVolume> volume = member.details().volume();
-        Optional<String> claim = volume.map(some ->
-                some instanceof MemberVolume.Old old ? old.start().volume() : Volume.nameOf(member.name(), node.uid()));
+        Optional<String> claim = volume.map(some -> switch (some) {
+            case MemberVolume.Old old -> old.start().volume();
+            case MemberVolume.Empty empty ->
+                empty.unwritten().map(Volume::name).orElseGet(() -> Volume.nameOf(member.name(), node.uid()));
+        });
         if (volume.orElse(null) instanceof MemberVolume.Empty empty
                 && mirror.get(podKey).isEmpty()) {
             Optional<ActionResult> failure =

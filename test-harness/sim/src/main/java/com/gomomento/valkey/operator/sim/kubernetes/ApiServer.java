@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
 import java.time.Instant;
@@ -54,6 +55,7 @@ public final class ApiServer {
      */
     public record Change(Stored object, long version, boolean deleted) {}
 
+    private final List<ClusterEvent> events = new ArrayList<>();
     private final Timeline timeline;
     private final GarbageCollector collector;
     private final PodQuota quota;
@@ -469,5 +471,10 @@ public final class ApiServer {
                         .machine()
                         .filter(nodes.unreachable::contains)
                         .isEmpty();
+    }
+
+    /** Returns the Events that operators have recorded, the oldest first. */
+    public List<ClusterEvent> events() {
+        return events;
     }
 }

@@ -22,6 +22,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.ResizePod;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
  */
 public final class SimKubernetesPort implements KubernetesPort {
 
+    private final List<ClusterEvent> events;
     private final Mirror mirror;
     private final ActionRunner runner;
     private final Dice dice;
@@ -77,6 +79,7 @@ public final class SimKubernetesPort implements KubernetesPort {
             WriteListener writes) {
         this.mirror = mirror;
         this.dice = dice;
+        this.events = api.events();
         this.nodes = api.nodes;
         this.admission = api.admission();
         this.failover = api.failover();
@@ -173,6 +176,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     @Override
     public ActionResult publish(ClusterDeclaration owner, Optional<ClusterStatus> observed, ClusterStatus status) {
         return runner.publish(owner, observed, status);
+    }
+
+    @Override
+    public void announce(ClusterDeclaration owner, ClusterEvent event) {
+        events.add(event);
     }
 
     @Override

@@ -131,6 +131,15 @@ final class SimVolumePort implements VolumePort {
     /** Creates the claim of a new member, unless it exists. Returns what keeps the member's pod from being created. */
     Optional<ActionResult> create(
             ClusterDeclaration owner, KubernetesAction.CreateMember member, MemberVolume.Empty volume, String name) {
+        if (volume.unwritten().isPresent()) {
+            Volume earlier = volume.unwritten().get();
+            if (VolumeNotes.isTakenBy(earlier, member.name())) {
+                return Optional.empty();
+            }
+            ActionResult taken =
+                    run(owner, new VolumeAction.Mark(earlier, VolumeNotes.ofNextTry(member.name()), volume.owned()));
+            return taken instanceof ActionResult.Applied ? Optional.empty() : Optional.of(taken);
+        }
         Reply reply = api.create(
                 key(owner, name),
                 ownerOf(owner, volume.owned()),

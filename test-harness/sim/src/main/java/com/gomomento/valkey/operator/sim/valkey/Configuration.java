@@ -45,6 +45,7 @@ final class Configuration {
             Map.entry("use-exit-on-panic", Pattern.compile("yes|no")),
             Map.entry(NO_FAILOVER, Pattern.compile("yes|no")),
             Map.entry(FULL_COVERAGE, Pattern.compile("yes|no")),
+            Map.entry("notify-keyspace-events", Pattern.compile("[A-Za-z$]*")),
             Map.entry("rdbcompression", Pattern.compile("yes|no")),
             Map.entry(ServerConfig.PING_PERIOD, Pattern.compile("\\d{1,9}")),
             Map.entry(COPY_DELAY, Pattern.compile("\\d{1,9}")),

@@ -15,14 +15,13 @@ spec:
       env:
         - name: VALKEY_CA           # This file exists only if the cluster has TLS.
           value: /etc/valkey/ca.crt
-        - name: VALKEY_USER         # If the cluster has users, create the Secret app-login.
-          valueFrom:
-            secretKeyRef: {name: app-login, key: username, optional: true}
-        - name: VALKEY_PASSWORD
-          valueFrom:
-            secretKeyRef: {name: app-login, key: password, optional: true}
+        - name: VALKEY_LOGIN        # This folder has the files username and password.
+          value: /etc/valkey-login
       volumeMounts:
         - {name: valkey, mountPath: /etc/valkey, readOnly: true}
+        - {name: login, mountPath: /etc/valkey-login, readOnly: true}
   volumes:
     - name: valkey
       configMap: {name: sample-connection}
+    - name: login
+      secret: {secretName: app-login, optional: true}

@@ -43,8 +43,22 @@ def dead(pod: dict) -> Iterator[float]:
         yield last_answer(witness, killing)
     finally:
         killing.wait()
-        subprocess.run(DEV + ["node", node, "start"], check=True)
-        kubectl("wait", "--for=condition=Ready", f"node/{node}", "--timeout=90s")
+        start(node)
+
+
+@contextlib.contextmanager
+def killed(node: str) -> Iterator[None]:
+    """Like `dead`, without a witness."""
+    subprocess.run(DEV + ["node", node, "kill"], check=True)
+    try:
+        yield
+    finally:
+        start(node)
+
+
+def start(node: str) -> None:
+    subprocess.run(DEV + ["node", node, "start"], check=True)
+    kubectl("wait", "--for=condition=Ready", f"node/{node}", "--timeout=90s")
 
 
 def last_answer(witness: Connection, killing: subprocess.Popen) -> float:

@@ -128,8 +128,10 @@ def enter_network():
 class Connection:
     """One connection to one server; an error of the server comes back as an exception's value."""
 
-    def __init__(self, ip, timeout=1):
+    def __init__(self, ip, timeout=1, tls=None):
         self.socket = socket.create_connection((ip, 6379), timeout=timeout)
+        if tls:
+            self.socket = tls.wrap_socket(self.socket)
         self.reader = self.socket.makefile("rb")
 
     def send(self, *commands):

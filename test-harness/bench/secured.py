@@ -25,20 +25,26 @@ def apply_roles():
     kubectl("apply", "-f", f"{REPOSITORY}/deploy/samples/role.yaml")
 
 
-@contextlib.contextmanager
-def own_certificate(*names):
-    """Fills the Secret with a certificate for the cluster and for more DNS names. Gives the path of the CA's certificate."""
+def issue(names: list[str]) -> dict[str, str]:
+    """The keys of a TLS Secret, with a certificate for these DNS names from a new CA."""
     new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 365"
-    alternatives = ",".join(f"DNS:{name}" for name in (HOST, f"*.{HOST}", *names))
-    root = "-subj /CN=root -keyout ca.key -out ca.crt -addext keyUsage=critical,keyCertSign"
+    root = f"-subj /CN=root-{os.urandom(4).hex()} -keyout ca.key -out ca.crt -addext keyUsage=critical,keyCertSign"
     leaf = ("-subj /CN=bench -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE "
-            f"-addext extendedKeyUsage=serverAuth,clientAuth -addext subjectAltName={alternatives}")
+            f"-addext extendedKeyUsage=serverAuth,clientAuth -addext subjectAltName=DNS:{',DNS:'.join(names)}")
     with tempfile.TemporaryDirectory() as folder:
         for arguments in (root, leaf):
             subprocess.run(f"{new} {arguments}".split(), cwd=folder, check=True, capture_output=True)
-        kubectl("-n", NAMESPACE, "create", "secret", "generic", TLS["secretRef"],
-                *(f"--from-file={folder}/{file}" for file in ("ca.crt", "tls.crt", "tls.key")))
-        yield f"{folder}/ca.crt"
+        return {file: pathlib.Path(folder, file).read_text() for file in ("ca.crt", "tls.crt", "tls.key")}
+
+
+@contextlib.contextmanager
+def own_certificate(*names):
+    """Fills the Secret with a certificate for the cluster and for more DNS names. Gives the path of the CA's certificate."""
+    files = issue([HOST, f"*.{HOST}", *names])
+    kubectl("-n", NAMESPACE, "create", "secret", "generic", TLS["secretRef"], *(f"--from-literal={key}={text}" for key, text in files.items()))
+    with tempfile.NamedTemporaryFile("w") as authority:
+        print(files["ca.crt"], file=authority, flush=True)
+        yield authority.name
 
 
 def in_secret(key):

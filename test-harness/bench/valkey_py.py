@@ -11,7 +11,7 @@ from typing import Any
 
 from ground import REPOSITORY
 
-FOLDER = subprocess.run([os.path.join(REPOSITORY, "test-harness/clients/valkey-py.sh")],
+FOLDER = subprocess.run([os.path.join(REPOSITORY, "test-harness/clients/python.sh")],
                         check=True, text=True, stdout=subprocess.PIPE).stdout.splitlines()[-1]
 site.addsitedir(FOLDER)
 valkey = importlib.import_module("valkey")

@@ -39,8 +39,7 @@ class Client(threading.Thread):
         for line in self.process.stdout:
             self.last_words = line
             kind, _, words = line.strip().partition(" ")
-            # The programs of examples/clients print a greeting after each write.
-            if kind in ("ok", "hello", "error"):
+            if kind in ("ok", "error"):
                 (self.errors if kind == "error" else self.writes).append((time.monotonic(), words))
 
     def await_writes(self, after):

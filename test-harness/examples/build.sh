@@ -1,5 +1,5 @@
 #!/bin/bash
-# Builds examples/clients with the libraries of test-harness/clients. The last line that it prints is the folder of the programs.
+# Builds the probes with the blocks of examples/clients and examples/queues. The last line that it prints is their folder.
 set -euo pipefail
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 # shellcheck source=/dev/null # checked with ./dev
@@ -8,18 +8,33 @@ ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 NODE=nodejs=24.16.0
 
 clients=$("$ROOT/test-harness/clients/build.sh" | tail -1)
-examples=$ROOT/examples/clients
+"$ROOT/test-harness/queues/build.sh" >/dev/null
 folder=$CACHE/examples
 ensure_jdk25
 ensure_go
 step "Examples"
-ensure_conda "$NODE"
-PATH=$(conda_folder "$NODE")/bin:$PATH
 mkdir -p "$folder"
-cp "$examples"/app.{py,mjs} "$ROOT"/test-harness/examples/package*.json "$folder"
-ln -sf "$(command -v node)" "$folder/node"
-npm ci --prefix "$folder" --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error >&2
-"$GO" -C "$ROOT/test-harness/clients" build -trimpath -buildvcs=false -o "$folder/app" "$examples/app.go"
-"$JAVA_HOME/bin/javac" --release 17 -cp "$clients/java/*" -d "$folder" "$examples/App.java"
+cd "$folder"
+rm -f ./*.{go,java,mjs,py}
+cp "$ROOT"/examples/{clients,queues}/*.* "$ROOT"/test-harness/examples/*.* .
+
+libraries=$(cat build.sh package*.json ./*.xml | sha256sum)
+if [ "$(cat libraries 2>/dev/null)" != "$libraries" ]; then
+    ensure_conda "$NODE"
+    ln -sf "$(conda_folder "$NODE")/bin/node" node
+    PATH=$(conda_folder "$NODE")/bin:$PATH npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error >&2
+    for library in jedis spring; do
+        rm -rf "$library"
+        maven -q -f "$folder/$library.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
+            "-DoutputDirectory=$folder/$library"
+    done
+    echo "$libraries" >libraries
+fi
+
+"$GO" build -trimpath -buildvcs=false -o probe .
+compile() { "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -d "$1" -cp "$2/*" MountedFiles.java Probe.java "${@:3}"; }
+compile lettuce "$clients/java" WithLettuce.java LettuceProbe.java
+compile jedis jedis WithJedis.java JedisProbe.java
+compile spring spring WithLettuce.java ValkeyConfiguration.java SpringProbe.java
 step_done
 printf '\n%s\n' "$folder"

@@ -28,6 +28,7 @@ test_group() {
     use_instance "${NAME:0:7}-$1"
     prepare_parts operator
     if [ "$1" = outages ] && has_its_turn "$POLICY_TEST"; then ensure_kube_router; fi
+    if [ "$1" = week ]; then ensure_python_clients; fi
     maven_tests "$1" "$1${2:+-$2}"
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
 }
@@ -44,8 +45,22 @@ test_named() {
     prepare_parts operator
     if [[ $* == *"$POLICY_TEST"* ]]; then ensure_kube_router; fi
     if [[ $* =~ Format|Soak ]]; then ensure_released_images; fi
+    if [[ $* =~ Soak ]]; then ensure_python_clients; fi
     maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"
+}
+
+# test_applications: a slow machine must not fail it. So it asks only that each client comes back by itself, and not within 15 s.
+test_applications() {
+    choose_kubernetes "${VALKEY_OPERATOR_KUBERNETES:-}"
+    use_instance "${NAME:0:7}-clients"
+    prepare_parts operator
+    with_instance 3600 in_kubernetes run_applications
+}
+
+run_applications() {
+    install_operator "$OPERATOR_ARCHIVE"
+    PYTHONDONTWRITEBYTECODE=1 "$ROOT/test-harness/bench/applications" --limit 90
 }
 
 # compile_integration_tests: compiles and fetches all that the groups need, because Maven can't reach anything from inside a
@@ -59,6 +74,12 @@ compile_integration_tests() {
         maven -q -pl core surefire:test
     fi
     step_done
+}
+
+# ensure_python_clients: the real clients of the production weeks.
+ensure_python_clients() {
+    VALKEY_OPERATOR_IT_PYTHON_CLIENTS=$("$ROOT/test-harness/clients/python.sh" | tail -1)
+    export VALKEY_OPERATOR_IT_PYTHON_CLIENTS
 }
 
 prepare_tools_of_tests() {

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # ./dev test: its tiers, which parts each of them runs, and what may run beside what. docs/dev/TESTING.md says what they check.
 
-TIERS=(main ci rest all nightly shell quick sim api image site local it mutation soak release)
+TIERS=(main ci rest all nightly shell quick sim api image site local applications it mutation soak release)
 # Beside the default, the tour runs on the oldest Kubernetes that is supported, and on the first that resizes pods.
 OLDER_TOURS=("group tour 1.30" "group tour 1.33")
 LONG_GROUPS=("group scenarios" "group outages" "group disturbances")
@@ -33,7 +33,7 @@ command_test() {
         set --
     fi
     case $tier$# in
-        ci0 | nightly0 | rest0 | all0 | it0 | local0)
+        ci0 | nightly0 | rest0 | all0 | it0 | local0 | applications0)
             has_conda || die "test $tier needs Valkey 9 and older Kubernetes from conda-forge: put micromamba, mamba or conda on the PATH"
             ;;
     esac
@@ -117,6 +117,7 @@ run_rest() {
     start_lane sim at_low_priority run_part sim sample
     start_lane_with "" others run_rest_on_real_parts "$PLAIN_PARTS,image" "${REST_PARTS[@]}"
     await_lanes
+    run_part applications
 }
 
 # run_rest_on_real_parts PART,PART... "PART ARGUMENT..."...: the first parts need no Kubernetes, and the others do.
@@ -223,6 +224,7 @@ command_test_part() {
         group) test_group "$@" ;;
         it) test_named "$@" ;;
         local) test_local ;;
+        applications) test_applications ;;
         release) test_release ;;
         mutation) test_mutation "$@" ;;
         soak) test_soak "$@" ;;

@@ -47,6 +47,8 @@ run_turn() {
     start_lane sim at_low_priority run_part sim sample
     start_lane_with "" others run_rest_on_real_parts "$plain" "${LONG_GROUPS[@]}" "${last[@]}"
     await_lanes
+    # Its 25 programs leave no room for another Kubernetes.
+    if [ "$VALKEY_OPERATOR_TEST_SHARE" = 4 ]; then run_part applications; fi
 }
 
 # choose_night [--seed S]: the weeks from 999000000 on are those of the production guides, so a fresh seed is lower.

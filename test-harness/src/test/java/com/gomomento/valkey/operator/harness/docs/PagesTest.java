@@ -45,7 +45,7 @@ class PagesTest {
     private static final Pattern BENCH = Pattern.compile("\\./dev bench ([a-z-]+)");
 
     private static final Pattern EXAMPLE =
-            Pattern.compile("(?:#|//) (examples/(?:clients/[Aa]pp|queues/timeouts)[.][a-z]+)");
+            Pattern.compile("(?:#|//) (examples/(?:clients|queues)/\\w+[.](?:py|m?js|go|java|properties))");
 
     static List<String> pages() {
         return Pages.all();
@@ -149,7 +149,7 @@ class PagesTest {
                                 .toList()));
     }
 
-    /** {@code ./dev bench examples} runs these files. */
+    /** {@code ./dev test applications} runs these files. */
     @Test
     void anExampleThatNamesAFileIsThatFile() {
         assertThat(Pages.all().stream().flatMap(page -> Pages.blocks(page).stream()))

@@ -25,6 +25,7 @@ final class TenantRun implements AutoCloseable {
 
     private final Tenant tenant;
     private final Application application;
+    private final RealClients clients;
     private final Checks checks;
     private final Map<String, Pod> crashed = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> shards = new HashMap<>();
@@ -38,6 +39,7 @@ final class TenantRun implements AutoCloseable {
     TenantRun(Tenant tenant, Day first) {
         this.tenant = tenant;
         this.application = new Application(tenant::router, first.before().has(Feature.MODULES), first.pick());
+        this.clients = new RealClients(tenant);
         this.checks = new Checks(
                 tenant,
                 application,
@@ -68,6 +70,7 @@ final class TenantRun implements AutoCloseable {
     void form() {
         checks.comesBack();
         application.burst(FIRST_CHANGES);
+        clients.work();
         // The earlier release takes no backup under a quota.
         if (day.operation() != Operation.UPGRADE_OPERATOR) {
             ensureBackup();
@@ -155,6 +158,7 @@ final class TenantRun implements AutoCloseable {
         tenant.endImport();
         tenant.acknowledgeLoss();
         application.burst(DAILY_CHANGES);
+        clients.work();
         if (day.operation().asksForBackup()) {
             // A fault may make a backup fail. The next one must not.
             if (!tenant.backups().awaitEnd()) {
@@ -214,6 +218,7 @@ final class TenantRun implements AutoCloseable {
 
     @Override
     public void close() {
+        clients.close();
         application.stop();
         freeDisk.ifPresent(Runnable::run);
         tenant.close();

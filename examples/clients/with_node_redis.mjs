@@ -1,0 +1,31 @@
+import { readFileSync, watchFile } from "node:fs";
+import { createClient, createCluster } from "redis";
+
+const env = process.env;
+const login = (key) => readFileSync(`${env.VALKEY_LOGIN}/${key}`, "utf8");
+const socket = { connectTimeout: 1000, keepAliveInitialDelay: 2000, reconnectStrategy: () => 500 };
+if (env.VALKEY_TLS === "true") {
+  // Each new connection reads this array again.
+  Object.assign(socket, { tls: true, ca: [readFileSync(env.VALKEY_CA)] });
+  watchFile(env.VALKEY_CA, { persistent: false }, () => (socket.ca[0] = readFileSync(env.VALKEY_CA)));
+}
+
+export function connect(sharded = env.VALKEY_MODE === "Cluster") {
+  const credentials = async () => ({ username: login("username"), password: login("password") });
+  const options = {
+    credentialsProvider: { type: "async-credentials-provider", credentials },
+    // socketTimeout also ends an idle connection, so the pings must come sooner.
+    socket: { ...socket, socketTimeout: 5000 },
+    pingInterval: 2000,
+  };
+  // Without minimizeConnections, it waits for ever for a lost pod that the cluster still lists.
+  const client = sharded
+    ? createCluster({ rootNodes: [{ url: env.VALKEY_URL }], defaults: options, minimizeConnections: true })
+    : createClient({ url: env.VALKEY_URL, ...options });
+  if (sharded) {
+    // It keeps a list of slots with gaps for ever, if it asks while the shards come back one by one. No option refreshes that list.
+    setInterval(() => client.isOpen && client._slots.rediscover().catch(() => {}), 5000).unref();
+  }
+  // Without a listener, the first broken connection ends the process.
+  return client.on("error", (error) => console.error(error.message)).connect();
+}

@@ -1,0 +1,14 @@
+import os
+
+import celery
+import kombu.transport.redis
+import redis
+from timeouts import TIMEOUTS
+
+# A restore refuses all commands for a while. Otherwise a worker would exit then.
+kombu.transport.redis.Transport.connection_errors += (redis.exceptions.NoPermissionError,)
+
+env = os.environ
+tls = f"&ssl_cert_reqs=required&ssl_ca_certs={env['VALKEY_CA']}" if env["VALKEY_TLS"] == "true" else ""
+app = celery.Celery(broker=f"{env['VALKEY_URL']}?credential_provider=with_redis_py.Login{tls}")
+app.conf.broker_transport_options = TIMEOUTS

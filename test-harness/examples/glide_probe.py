@@ -1,0 +1,56 @@
+"""The probe of GLIDE."""
+import asyncio
+import sys
+from collections.abc import Awaitable, Callable
+
+import glide
+from rounds import CHANNEL, KEYS, LIST, PAUSE_SECONDS, say
+from with_glide import Valkey
+
+Deed = Callable[[str, Valkey], Awaitable[None]]
+
+
+async def write(way: str, valkey: Valkey) -> None:
+    for key in KEYS:
+        await valkey.client.set(key, way)
+    say(f"ok {way}")
+    await asyncio.sleep(PAUSE_SECONDS)
+
+
+async def pop(way: str, valkey: Valkey) -> None:
+    if await valkey.client.blpop([LIST], 1):
+        say(f"ok {way}")
+
+
+async def listen(way: str, valkey: Valkey) -> None:
+    await valkey.client.subscribe({CHANNEL}, 2000)
+    while True:
+        try:
+            await asyncio.wait_for(valkey.client.get_pubsub_message(), 2)
+            say(f"ok {way}")
+        except TimeoutError:
+            await valkey.client.ping()
+
+
+async def succeed(way: str, deed: Deed, valkey: Valkey) -> None:
+    while True:
+        try:
+            await valkey.connect()
+            return await deed(way, valkey)
+        except glide.GlideError as error:
+            say(f"error {way} {type(error).__name__}: {error}")
+            await asyncio.sleep(PAUSE_SECONDS)
+
+
+async def repeat(way: str, deed: Deed) -> None:
+    valkey = Valkey()
+    while way != "idle" or await asyncio.to_thread(sys.stdin.readline):
+        await succeed(way, deed, valkey)
+
+
+async def main() -> None:
+    glide.Logger.init(glide.LogLevel.OFF)
+    await asyncio.gather(repeat("busy", write), repeat("idle", write), repeat("blocked", pop), repeat("subscribed", listen))
+
+
+asyncio.run(main())

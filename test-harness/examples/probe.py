@@ -1,0 +1,38 @@
+"""The probe of valkey-py and redis-py."""
+import functools
+import importlib
+import sys
+
+from rounds import CHANNEL, KEYS, LIST, forever, say, when_woken
+
+connect = importlib.import_module("with_" + sys.argv[1].replace("-", "_")).connect
+
+
+@functools.cache
+def client(way: str):
+    return connect(sharded=False) if way == "subscribed" else connect()
+
+
+def write(way: str) -> None:
+    for key in KEYS:
+        client(way).set(key, way)
+    say(f"ok {way}")
+
+
+def pop() -> None:
+    if client("blocked").blpop([LIST], timeout=1):
+        say("ok blocked")
+
+
+def listen() -> None:
+    with client("subscribed").pubsub(ignore_subscribe_messages=True) as subscription:
+        subscription.subscribe(CHANNEL)
+        while True:
+            if subscription.get_message(timeout=1):
+                say("ok subscribed")
+
+
+forever("busy", lambda: write("busy"))
+forever("blocked", pop, pause=0.01)
+forever("subscribed", listen)
+when_woken(lambda: write("idle"))

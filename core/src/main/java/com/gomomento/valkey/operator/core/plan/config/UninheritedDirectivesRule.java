@@ -7,8 +7,8 @@ import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * Gap: a client has changed a directive on a primary with {@code CONFIG SET}, as Spring Session does at its start. The next failover or
  * rolling update forgets that.
  *
- * <p>Action: none. Advise the user to put it into the ValkeyConfig. The operator does not copy it, because a restart of the operator or the
- * loss of the shard would still forget it.
+ * <p>Action: none. Advise the user to put it into the ValkeyConfig. The operator does not copy it to the replicas, because
+ * the loss of the shard would still forget it.
  *
  * <p>Evidence: the server's value is not the default, and neither the spec nor the pod has that directive.
  *
@@ -31,7 +31,7 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
-        SortedMap<String, String> changed = new TreeMap<>();
+        Map<String, String> changed = new TreeMap<>();
         for (Member member : situation.live()) {
             // A server that starts from a volume has some directives of the operator's until it has joined.
             if (member.ownsSlots() && member.record().status().lifecycle() == Lifecycle.ACTIVE) {
@@ -51,8 +51,8 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
         }
     }
 
-    private static SortedMap<String, String> changedOn(Member primary, Situation situation) {
-        SortedMap<String, String> changed =
+    private static Map<String, String> changedOn(Member primary, Situation situation) {
+        Map<String, String> changed =
                 new TreeMap<>(primary.answer().orElseThrow().directives());
         changed.entrySet().removeIf(directive -> !Defaults.isOther(directive.getKey(), directive.getValue()));
         if (!changed.isEmpty() && primary.pod().isPresent()) {

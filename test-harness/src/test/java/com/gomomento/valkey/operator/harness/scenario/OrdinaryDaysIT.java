@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

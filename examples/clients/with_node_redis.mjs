@@ -27,5 +27,5 @@ export function connect(sharded = env.VALKEY_MODE === "Cluster") {
     setInterval(() => client.isOpen && client._slots.rediscover().catch(() => {}), 5000).unref();
   }
   // Without a listener, the first broken connection ends the process.
-  return client.on("error", (error) => console.error(error.message)).connect();
+  return client.on("error", (error) => console.error(error.message || error)).connect();
 }

@@ -25,6 +25,8 @@ def pop() -> None:
 
 
 def listen() -> None:
+    if sys.argv[1] == "valkey-py":
+        importlib.import_module("subscriber").listen(CHANNEL, lambda _: say("ok subscribed"))
     with client("subscribed").pubsub(ignore_subscribe_messages=True) as subscription:
         subscription.subscribe(CHANNEL)
         while True:

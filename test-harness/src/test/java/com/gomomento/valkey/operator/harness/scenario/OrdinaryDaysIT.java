@@ -96,7 +96,7 @@ class OrdinaryDaysIT {
                 .endMetadata()
                 .withNewSpec()
                 .withStorageClassName(scenario.namespace())
-                .withAccessModes("ReadWriteOnce", "ReadWriteOncePod")
+                .withAccessModes(claims.all().getFirst().getSpec().getAccessModes())
                 .withCapacity(Map.of("storage", new Quantity("1Gi")))
                 .withNewHostPath(folder.toString(), "Directory")
                 .withNodeAffinity(client.persistentVolumes()

@@ -74,6 +74,6 @@ class PluginIT {
                   {"type": "Ready", "status": "True"}, {"type": "DataLost", "status": "True"}, {"type": "DrainBlocked", "status": "False"}]}}
                 """;
         assertThat(kubectl(scenario, "valkey status shop -f - <<<'" + saved + "'"))
-                .contains("Conditions: DataLost. Run");
+                .contains("Conditions: DataLost. To read them: kubectl valkey explain shop");
     }
 }

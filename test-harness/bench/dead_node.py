@@ -15,13 +15,16 @@ FIRST_STEPS_SECONDS = 8
 def away_from_the_operator(cluster: Cluster, primary: Callable[[Cluster], dict]) -> dict:
     """Returns the primary's pod, after moving the operator if it runs on the same Kubernetes node."""
     pod = primary(cluster)
-    node = pod["spec"]["nodeName"]
+    move_operator_off(pod["spec"]["nodeName"])
+    return pod
+
+
+def move_operator_off(node: str) -> None:
     if any(operator["spec"]["nodeName"] == node for operator in objects("valkey-operator", "pods")):
         with kept_off([node]):
             kubectl("delete", "-n", "valkey-operator", "pods", f"--field-selector=spec.nodeName={node}")
             kubectl("rollout", "status", "-n", "valkey-operator", "deployment/valkey-operator")
         time.sleep(FIRST_STEPS_SECONDS)
-    return pod
 
 
 @contextlib.contextmanager

@@ -9,10 +9,18 @@ import ssl
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
-from dead_node import away_from_the_operator, killed
-from ground import KUBECTL, REPOSITORY, Connection, is_ready, kubectl, make_cluster, objects
+from dead_node import killed, move_operator_off
+from ground import (
+    KUBECTL,
+    REPOSITORY,
+    Connection,
+    is_ready,
+    kubectl,
+    make_cluster,
+    objects,
+)
 from load import NAMESPACE, send
 from secured import issue
 
@@ -124,7 +132,7 @@ class Tenant:
         return (status.get("state") == "Active" and status["observedGeneration"] == cluster["metadata"]["generation"]
                 and [is_ready(pod) for pod in self.pods()] == [True] * 2 * cluster["spec"]["shards"])
 
-    def await_(self, what: str, holds) -> None:
+    def await_(self, what: str, holds: Callable[[], object]) -> None:
         deadline = time.monotonic() + LIMIT_SECONDS
         while not holds():
             if time.monotonic() > deadline:
@@ -193,7 +201,8 @@ class Tenant:
 @contextlib.contextmanager
 def dead_node(sharded: Tenant, standalone: Tenant) -> Iterator[str]:
     """Kills a Kubernetes node that has a primary of each cluster, and gives its name."""
-    node = away_from_the_operator(standalone, lambda tenant: tenant.pods(role="primary")[0])["spec"]["nodeName"]
+    node = standalone.pods(role="primary")[0]["spec"]["nodeName"]
+    move_operator_off(node)
 
     def there(role: str) -> list[dict]:
         return [pod for pod in sharded.pods(role=role) if pod["spec"]["nodeName"] == node]

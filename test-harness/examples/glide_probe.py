@@ -42,9 +42,13 @@ async def succeed(way: str, deed: Deed, valkey: Valkey) -> None:
             await asyncio.sleep(PAUSE_SECONDS)
 
 
+def is_woken() -> bool:
+    return bool(sys.stdin.readline())
+
+
 async def repeat(way: str, deed: Deed) -> None:
     valkey = Valkey()
-    while way != "idle" or await asyncio.to_thread(sys.stdin.readline):
+    while way != "idle" or await asyncio.to_thread(is_woken):
         await succeed(way, deed, valkey)
 
 

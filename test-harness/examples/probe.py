@@ -2,6 +2,7 @@
 import functools
 import importlib
 import sys
+from typing import Any
 
 from rounds import CHANNEL, KEYS, LIST, forever, say, when_woken
 
@@ -9,7 +10,7 @@ connect = importlib.import_module("with_" + sys.argv[1].replace("-", "_")).conne
 
 
 @functools.cache
-def client(way: str):
+def client(way: str) -> Any:
     return connect(sharded=False) if way == "subscribed" else connect()
 
 

@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.model.NodeName;
+import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
-import com.gomomento.valkey.operator.core.plan.status.Outages;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,8 +36,8 @@ public final class LedgerDetails {
     }
 
     /** Returns for how many seconds a primary was out of service, if that is over. */
-    public Optional<Long> secondsOfOutage(NodeName primary) {
-        return memories.get(Outages.OF_PRIMARIES, primary).flatMap(Outages.Outage::seconds);
+    public Optional<Long> secondsOfDowntime(NodeName primary) {
+        return memories.get(Downtime.OF_PRIMARIES, primary).flatMap(Downtime::seconds);
     }
 
     Memories memories() {

@@ -9,6 +9,7 @@ import com.gomomento.valkey.operator.core.plan.backup.UndoBackup;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
+import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.note.Memories;
 import com.gomomento.valkey.operator.core.plan.primaries.FailedHandovers;
 import com.gomomento.valkey.operator.core.plan.primaries.LostWritesRule;
@@ -24,8 +25,8 @@ import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
 import com.gomomento.valkey.operator.core.plan.situation.WriteRates;
 import com.gomomento.valkey.operator.core.plan.slots.FailedMoves;
+import com.gomomento.valkey.operator.core.plan.status.Downtimes;
 import com.gomomento.valkey.operator.core.plan.status.LongWait;
-import com.gomomento.valkey.operator.core.plan.status.Outages;
 import com.gomomento.valkey.operator.core.plan.status.TimeLeft;
 import com.gomomento.valkey.operator.core.plan.status.VolumeHealth;
 import java.time.Instant;
@@ -125,7 +126,7 @@ final class NextLedger {
                 .with(RestoreRequestRule.ADVANCED, RestoreRequestRule.advanced(situation))
                 .with(BrokenSidecars.FAILED_STARTS, BrokenSidecars.failedStarts(situation))
                 .with(BrokenSidecars.EXITS, BrokenSidecars.exits(situation))
-                .with(Outages.OF_PRIMARIES, Outages.next(situation))
+                .with(Downtime.OF_PRIMARIES, Downtimes.next(situation))
                 .with(LongWait.WAITS, LongWait.waits(situation, draft));
     }
 

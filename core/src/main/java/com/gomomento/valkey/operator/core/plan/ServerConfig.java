@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.core.model.ServiceName;
 import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.note.Announcement;
+import com.gomomento.valkey.operator.core.plan.note.Defaults;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.plan.note.ExporterNote;
 import com.gomomento.valkey.operator.core.plan.note.LoadDirectives;
@@ -333,6 +334,11 @@ public final class ServerConfig {
             names.add(Announcement.TYPE);
         }
         return names;
+    }
+
+    /** Returns the defaults of the directives that clients are known to change on a running server. Primaries are asked for them, too. */
+    public static Map<String, String> defaults() {
+        return Defaults.VALUES;
     }
 
     /** True if the operator sets this directive by itself, at run time, for replication, a failover or the append-only file. */

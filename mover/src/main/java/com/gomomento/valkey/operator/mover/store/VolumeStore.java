@@ -250,7 +250,8 @@ final class VolumeStore implements Store {
         if (reason.contains("No space left") || reason.contains("quota exceeded")) {
             why = "the volume is full; enlarge it, or keep fewer backups";
         } else if (e instanceof AccessDeniedException) {
-            why = "permission is denied; let the pod's user or group read and write the volume";
+            why =
+                    "permission is denied; let the pod's user or group read and write the volume; both are 999 unless the platform assigns other ids";
         } else if (e instanceof NoSuchFileException) {
             why = "something else has removed it";
         } else {

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.harness.valkey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.declare.OwnedDirectives;
-import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.directive.Syntax;
@@ -11,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
@@ -103,10 +103,7 @@ class DirectiveTableIT extends RealServers {
     @ParameterizedTest
     @EnumSource
     void theDefaultsAreThoseOfAServer(Release release) {
-        assertThat(told(servers.start(release), "*"))
-                .containsKeys(Defaults.names().toArray(String[]::new))
-                .allSatisfy((name, value) ->
-                        assertThat(Defaults.isOther(name, value)).as(name).isFalse());
+        assertThat(told(servers.start(release), "*")).containsAllEntriesOf(ServerConfig.defaults());
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
-import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -163,7 +162,7 @@ public final class DirectivesRule implements Rule.Change {
                     boolean askedAnyway = ServerConfig.isOfCopies(name)
                             || Announcement.DIRECTIVES.contains(name)
                             || LoadDirectives.NAMES.contains(name)
-                            || (Defaults.names().contains(name) && RunningDirectives.noted(member));
+                            || (ServerConfig.defaults().containsKey(name) && RunningDirectives.noted(member));
                     if (!askedAnyway || users.contains(name)) {
                         words.put(name, value);
                     }

@@ -1,8 +1,8 @@
 package com.gomomento.valkey.operator.core.plan.config;
 
-import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Gap: a client has changed a directive on a primary with {@code CONFIG SET}, as Spring Session does at its start. The next failover or
  * rolling update forgets that.
  *
- * <p>Action: none. Advise the user to put it into the ValkeyConfig. The operator does not copy it to the replicas, because
+ * <p>Action: advise the user to put it into the ValkeyConfig. The operator does not copy it to the replicas, because
  * the loss of the shard would still forget it.
  *
  * <p>Evidence: the server's value is not the default, and neither the spec nor the pod has that directive.
@@ -54,7 +54,10 @@ public final class UninheritedDirectivesRule implements Rule.Repair {
     private static Map<String, String> changedOn(Member primary, Situation situation) {
         Map<String, String> changed =
                 new TreeMap<>(primary.answer().orElseThrow().directives());
-        changed.entrySet().removeIf(directive -> !Defaults.isOther(directive.getKey(), directive.getValue()));
+        changed.entrySet()
+                .removeIf(directive -> ServerConfig.defaults()
+                        .getOrDefault(directive.getKey(), directive.getValue())
+                        .equals(directive.getValue()));
         if (!changed.isEmpty() && primary.pod().isPresent()) {
             Set<String> users = situation.usersDirectives(primary.pod().get());
             users.stream().map(Directive::nameOf).forEach(changed::remove);

@@ -162,7 +162,10 @@ public final class Succession {
                 .count();
         return 2 * linked > voters.size()
                 ? Optional.empty()
-                : Optional.of(replica.name() + " has a link to most primaries");
+                : Optional.of(replica.name()
+                        + (situation.spec().isStandalone()
+                                ? " has a link to the primary"
+                                : " has a link to most primaries"));
     }
 
     /**

@@ -37,7 +37,7 @@ final class Availability {
         // arrives.
         SlotSet missed = SlotSet.union(situation.members().values().stream()
                 .filter(member -> member.silent()
-                        && Outages.missedSeconds(member, situation).orElse(0L) > 0)
+                        && Downtimes.missedSeconds(member, situation).orElse(0L) > 0)
                 .flatMap(member -> member.nodeId().map(situation::believedSlots).stream())
                 .toList());
         if (situation

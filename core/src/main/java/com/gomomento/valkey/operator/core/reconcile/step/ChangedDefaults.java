@@ -1,12 +1,12 @@
 package com.gomomento.valkey.operator.core.reconcile.step;
 
-import com.gomomento.valkey.operator.core.directive.Defaults;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.observe.Observation;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.port.ValkeyPort.Target;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Asks primaries for the directives of {@link Defaults}, and keeps those that somebody has changed. */
+/** Asks primaries for the directives of {@link ServerConfig#defaults}, and keeps those that somebody has changed. */
 public final class ChangedDefaults {
 
     private ChangedDefaults() {}
@@ -28,7 +28,7 @@ public final class ChangedDefaults {
             return target;
         }
         SortedSet<String> names = new TreeSet<>(target.directives());
-        names.addAll(Defaults.names());
+        names.addAll(ServerConfig.defaults().keySet());
         return new Target(
                 target.name(),
                 target.ip(),
@@ -54,9 +54,9 @@ public final class ChangedDefaults {
     private static NodeReport withoutUnchanged(NodeReport.Reachable server, Set<String> needed) {
         SortedMap<String, String> kept = new TreeMap<>(server.directives());
         boolean dropped = kept.entrySet()
-                .removeIf(directive -> Defaults.names().contains(directive.getKey())
-                        && !needed.contains(directive.getKey())
-                        && !Defaults.isOther(directive.getKey(), directive.getValue()));
+                .removeIf(directive ->
+                        directive.getValue().equals(ServerConfig.defaults().get(directive.getKey()))
+                                && !needed.contains(directive.getKey()));
         if (!dropped) {
             return server;
         }

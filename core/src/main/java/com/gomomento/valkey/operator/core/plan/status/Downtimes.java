@@ -5,11 +5,10 @@ import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.member.Member;
-import com.gomomento.valkey.operator.core.plan.note.Memory;
+import com.gomomento.valkey.operator.core.plan.note.Downtime;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.UnreachablePrimary;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -19,39 +18,26 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Measures how long the primaries in the status were out of service. A failover is often over before the status can tell of it. */
-public final class Outages {
+public final class Downtimes {
 
-    /** By the name of the primary. An entry ends when the status no longer calls that pod a primary, or a step after it has answered again. */
-    public static final Memory<NodeName, Outage> OF_PRIMARIES = Memory.allowingRest("outages-of-primaries");
-
-    /** A time in which a primary did not answer. It is over once its shard has a primary that does. */
-    public record Outage(Instant since, Optional<Instant> until) {
-
-        /** Returns its length in whole seconds, at least 1; empty until it is over. */
-        public Optional<Long> seconds() {
-            return until.map(end ->
-                    Math.max(1, Math.round(Duration.between(since, end).toMillis() / 1000.0)));
-        }
-    }
-
-    private Outages() {}
+    private Downtimes() {}
 
     /** Returns the entries for the next step. */
-    public static Map<NodeName, Outage> next(Situation situation) {
-        Map<NodeName, Outage> outages = new TreeMap<>();
+    public static Map<NodeName, Downtime> next(Situation situation) {
+        Map<NodeName, Downtime> downtimes = new TreeMap<>();
         for (ClusterStatus.Node node :
                 situation.cluster().published().map(ClusterStatus::nodes).orElse(List.of())) {
             Member primary = situation.members().get(node.name());
             if (primary != null && node.role().equals(Optional.of(Role.PRIMARY))) {
-                of(primary, situation).ifPresent(outage -> outages.put(node.name(), outage));
+                of(primary, situation).ifPresent(downtime -> downtimes.put(node.name(), downtime));
             }
         }
-        return outages;
+        return downtimes;
     }
 
-    private static Optional<Outage> of(Member primary, Situation situation) {
-        Optional<Outage> known = situation.recall(OF_PRIMARIES, primary.name());
-        if (known.flatMap(Outage::until).isPresent()) {
+    private static Optional<Downtime> of(Member primary, Situation situation) {
+        Optional<Downtime> known = situation.recall(Downtime.OF_PRIMARIES, primary.name());
+        if (known.flatMap(Downtime::until).isPresent()) {
             return primary.live() ? Optional.empty() : known;
         }
         if (known.isEmpty() && primary.live()) {
@@ -62,14 +48,14 @@ public final class Outages {
         // server.
         Instant since = Stream.of(
                         Stream.of(situation.missing().silentSince(primary)),
-                        known.map(Outage::since).stream(),
+                        known.map(Downtime::since).stream(),
                         primary.pod().flatMap(PodView::exit).flatMap(PodView.Exit::at).stream(),
                         missedSeconds(primary, situation).stream().map(situation.now()::minusSeconds))
                 .flatMap(times -> times)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         return Optional.of(
-                new Outage(since, shard.owner().isPresent() ? Optional.of(situation.now()) : Optional.empty()));
+                new Downtime(since, shard.owner().isPresent() ? Optional.of(situation.now()) : Optional.empty()));
     }
 
     /** Returns for how long all replicas of a primary have heard nothing from it; empty if none that had a copy answers. */

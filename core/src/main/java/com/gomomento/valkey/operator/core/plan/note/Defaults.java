@@ -1,7 +1,6 @@
-package com.gomomento.valkey.operator.core.directive;
+package com.gomomento.valkey.operator.core.plan.note;
 
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -10,7 +9,7 @@ import java.util.stream.Collectors;
  */
 public final class Defaults {
 
-    private static final Map<String, String> VALUES = """
+    public static final Map<String, String> VALUES = """
             active-expire-effort 1
             activedefrag no
             activerehashing yes
@@ -59,14 +58,4 @@ public final class Defaults {
             .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> row.length > 1 ? row[1] : ""));
 
     private Defaults() {}
-
-    /** Returns the names of these directives. */
-    public static Set<String> names() {
-        return VALUES.keySet();
-    }
-
-    /** True if this is one of these directives, with another value than its default. */
-    public static boolean isOther(String name, String value) {
-        return !VALUES.getOrDefault(name, value).equals(value);
-    }
 }

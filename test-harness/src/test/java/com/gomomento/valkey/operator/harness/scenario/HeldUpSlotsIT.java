@@ -115,7 +115,8 @@ class HeldUpSlotsIT {
         Pod target = cluster.member(1, true);
         // Its successor can't copy it, so the upgrade stops after the first shard.
         ask(target, "ACL", "SETUSER", "_operator", "-acl");
-        ask(target, "ACL", "SETUSER", "_replication", "-psync", "-sync");
+        // A replica whose PSYNC is refused tries SYNC. If that were allowed just then, its offset would never be right.
+        ask(target, "ACL", "SETUSER", "_replication", "off");
         scenario.change(ValkeyKind.CONFIG, config, Map.of("imageRef", scenario.image(Scenario.SERVER_VERSION)));
         Patience.until(
                 SCALING, "the first shard's upgrade", () -> !cluster.podNames().contains(replaced));

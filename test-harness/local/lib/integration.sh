@@ -71,7 +71,7 @@ compile_integration_tests() {
     build_all -P it -DskipITs failsafe:integration-test failsafe:verify
     # Maven fetches what runs the tests only when there are tests to run.
     if [ ! -d "$HOME/.m2/repository/org/apache/maven/surefire/surefire-junit-platform" ]; then
-        maven -q -pl core surefire:test
+        maven -q -pl core -Dtest=SlotSetTest surefire:test
     fi
     step_done
 }

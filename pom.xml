@@ -37,8 +37,8 @@
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <fabric8.version>7.9.0</fabric8.version>
     <jackson.version>2.21.8</jackson.version>
-    <aircompressor.version>2.0.3</aircompressor.version>
     <aws.version>2.59.7</aws.version>
+    <zstd.version>1.5.7-9</zstd.version>
     <glide.version>2.3.1</glide.version>
     <!-- GLIDE holds native code. The image for arm64 is built with linux-aarch_64. -->
     <glide.classifier>linux-x86_64</glide.classifier>

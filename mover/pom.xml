@@ -35,10 +35,10 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <!-- It unpacks zstd without a native library. -->
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
-      <version>${aircompressor.version}</version>
+      <!-- The decoders in pure Java refuse what zstd writes with its larger windows, and what pzstd writes. -->
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+      <version>${zstd.version}</version>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -43,12 +43,13 @@ final class RdbCheck {
         // Over bytes and their own checksum, this CRC is 0. With "rdbchecksum no", a server writes 0 in place of the
         // checksum.
         boolean unchecked = ByteBuffer.wrap(tail).order(ByteOrder.LITTLE_ENDIAN).getLong(1) == 0;
-        if (bytes < HEAD + TAIL
-                || !header().matches("REDIS\\d{4}|VALKEY\\d{3}")
-                || tail[0] != (byte) 0xff
-                || (crc != 0 && !unchecked)) {
+        if (bytes < HEAD + TAIL || !hasHeader() || tail[0] != (byte) 0xff || (crc != 0 && !unchecked)) {
             throw new Failure("the snapshot of pod " + pod + " arrived damaged; check its node and the network");
         }
+    }
+
+    boolean hasHeader() {
+        return header().matches("REDIS\\d{4}|VALKEY\\d{3}");
     }
 
     long bytes() {

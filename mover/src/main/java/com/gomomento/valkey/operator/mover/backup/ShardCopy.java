@@ -23,7 +23,6 @@ import java.util.List;
  */
 record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellation cancellation, Progress progress) {
     private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(30);
-    private static final int BLOCK = 512 * 1024;
     private static final List<String> NOT_DATA = List.of(
             "used_memory_startup",
             "mem_clients_normal",
@@ -128,12 +127,8 @@ record ShardCopy(Cluster cluster, Cluster.Shard shard, SlotSet slots, Cancellati
         // The connection is closed first: closing an upload may wait for the store, and the fork must not.
         try (stream;
                 ForkMemoryWatch _ = new ForkMemoryWatch(source, cancellation)) {
-            byte[] block = new byte[BLOCK];
-            for (int count; (count = snapshot.readNBytes(block, 0, BLOCK)) > 0; ) {
-                check.add(block, count);
-                upload.write(block, 0, count);
-                progress.add(0, count);
-            }
+            new CopiedSnapshot(snapshot, check, upload, progress)
+                    .copy(shard.source().pod());
         }
     }
 

@@ -10,13 +10,26 @@ import java.util.function.IntFunction;
 
 /**
  * Rewrites commands as equivalent ones that have one key and that every Valkey version knows. A source replicates only commands that have
- * succeeded, so their conditions can be dropped.
+ * succeeded, so their conditions can be dropped. {@link #wasIgnored} has the one exception.
  */
 final class CommandRewriter {
     private static final Set<String> COMPARISONS = Set.of("IFEQ", "IFNE", "IFDEQ", "IFDNE");
     private static final Set<String> CONDITIONS_OF_HSETEX = Set.of("KEEPTTL", "FNX", "FXX", "NX", "XX");
 
     private CommandRewriter() {}
+
+    /** True for an idempotent producer's retry. Redis replicates that although it has added nothing, and only then leaves the id as {@code *}. */
+    static boolean wasIgnored(Command command) {
+        if (!command.name().equals("XADD")) {
+            return false;
+        }
+        boolean idempotent = false;
+        int at = 2;
+        for (int size; (size = optionSize(command, at)) > 0; at += size) {
+            idempotent |= command.keyword(at).startsWith("IDMP");
+        }
+        return idempotent && command.keyword(at).equals("*");
+    }
 
     /** Returns the command without what only some servers understand, if the target can do without that. */
     static Command plain(Command command, CommandTable target) {

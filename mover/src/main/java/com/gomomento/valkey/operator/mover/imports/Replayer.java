@@ -91,7 +91,11 @@ final class Replayer {
             case "EVAL", "EVALSHA" ->
                 throw new Refusal(
                         "the source replicates scripts and not their effects; set lua-replicate-commands yes there");
-            default -> keyed(CommandRewriter.plain(command, table));
+            default -> {
+                if (!CommandRewriter.wasIgnored(command)) {
+                    keyed(CommandRewriter.plain(command, table));
+                }
+            }
         }
     }
 

@@ -52,6 +52,8 @@ public final class RdbReader {
     private final Splitter splitter;
     private Predicate<byte[]> wanted = _ -> true;
     private boolean valkey;
+    private int format;
+    private boolean atChecksum;
     private boolean hasChecksum = true;
     private boolean commandsMayFollow;
     private boolean ended;
@@ -127,6 +129,24 @@ public final class RdbReader {
         if (in.position() == 0) {
             header();
         }
+        try {
+            return nextEntry();
+        } catch (RdbException e) {
+            // A later Valkey may store a known type in another way. Only the checksum can then tell of damage.
+            if (!isTested(format) && !atChecksum && e.reason() == RdbException.Reason.DAMAGED) {
+                throw RdbException.unsupported(
+                        "data in format " + format + " that this release of the operator can't read");
+            }
+            throw e;
+        }
+    }
+
+    /** True if real servers have shown that this reader knows all that a file in this format can hold. */
+    public static boolean isTested(int format) {
+        return format <= Types.VALKEY_9_FORMAT;
+    }
+
+    private Optional<Entry> nextEntry() throws IOException {
         splitter.skipUnread();
         while (!ended) {
             int code = in.u8();
@@ -158,7 +178,8 @@ public final class RdbReader {
             throw new RdbException(RdbException.Reason.DAMAGED, "is not an RDB file");
         }
         valkey = header.group(1) == null;
-        hasChecksum = valkey || Integer.parseInt(header.group(1)) >= FIRST_WITH_CHECKSUM;
+        format = Integer.parseInt(header.group(valkey ? 2 : 1));
+        hasChecksum = valkey || format >= FIRST_WITH_CHECKSUM;
     }
 
     private Entry key(int type) throws IOException {
@@ -245,6 +266,7 @@ public final class RdbReader {
     }
 
     private void end() throws IOException {
+        atChecksum = true;
         checksum = in.checksum();
         long stated = hasChecksum ? in.littleEndian(8) : 0;
         if (stated != 0 && stated != checksum) {

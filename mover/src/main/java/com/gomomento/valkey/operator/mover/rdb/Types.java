@@ -5,6 +5,7 @@ final class Types {
 
     static final int VALKEY_8_FORMAT = 11;
     static final int VALKEY_9_FORMAT = 80;
+    static final int VALKEY_9_2_FORMAT = 81;
 
     static final int STRING = 0;
     static final int LIST = 1;
@@ -28,6 +29,7 @@ final class Types {
     static final int STREAM_3 = 21;
 
     static final int VALKEY_HASH_2 = 22;
+    static final int VALKEY_PATH_HASH = 23;
 
     static final int REDIS_HASH_METADATA = 24;
     static final int REDIS_HASH_LISTPACK_EX = 25;

@@ -17,6 +17,8 @@ public final class Value {
         HASH,
         /** A hash with field TTLs, which needs Valkey 9. */
         HASH_WITH_TTLS,
+        /** A path hash, which needs Valkey 9.2. */
+        PATH_HASH,
         /** A value that needs a module. */
         MODULE,
         /** A string, a list, a stream, or a small collection in one piece. */
@@ -57,7 +59,7 @@ public final class Value {
         return kind;
     }
 
-    /** Returns the number of members or fields; 0 for {@link Kind#MODULE} and {@link Kind#OTHER}. */
+    /** Returns the number of members or fields; 0 for the kinds that are not stored member by member. */
     public long members() {
         return members;
     }
@@ -101,6 +103,12 @@ public final class Value {
         if (generation != payload.generation()) {
             throw new IllegalStateException("the reader has gone on to another value");
         }
-        payload.writeTo(out, kind == Kind.HASH_WITH_TTLS ? Types.VALKEY_9_FORMAT : Types.VALKEY_8_FORMAT);
+        payload.writeTo(
+                out,
+                switch (kind) {
+                    case HASH_WITH_TTLS -> Types.VALKEY_9_FORMAT;
+                    case PATH_HASH -> Types.VALKEY_9_2_FORMAT;
+                    case SET, SORTED_SET, HASH, MODULE, OTHER -> Types.VALKEY_8_FORMAT;
+                });
     }
 }

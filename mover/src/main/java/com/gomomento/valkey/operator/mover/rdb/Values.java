@@ -27,7 +27,7 @@ final class Values {
     /** Reads a value, whose bytes are only measured unless {@code keep}. */
     Value read(int type, boolean valkey, boolean keep) throws IOException {
         splitter.begin();
-        if (type <= Types.STREAM_3 || (valkey && type == Types.VALKEY_HASH_2)) {
+        if (type <= Types.STREAM_3 || (valkey && type <= Types.VALKEY_PATH_HASH)) {
             payload.begin(type, keep);
             in.startCopying();
             return copy(type);
@@ -61,6 +61,7 @@ final class Values {
             case Types.HASH -> members(type, Kind.HASH, 2, 0);
             case Types.ZSET_2 -> members(type, Kind.SORTED_SET, 1, Double.BYTES);
             case Types.VALKEY_HASH_2 -> members(type, Kind.HASH_WITH_TTLS, 2, Long.BYTES);
+            case Types.VALKEY_PATH_HASH -> pathHash();
             case Types.ZSET -> sortedSetWithTextScores();
             case Types.STREAM, Types.STREAM_2, Types.STREAM_3 -> stream(type);
             case Types.MODULE_2 -> {
@@ -104,6 +105,18 @@ final class Values {
             in.skip(moreBytes);
         }
         return done(kind, count, content);
+    }
+
+    /** Each path has its own fields. Paths share their beginnings in a server, so they do not count as content. */
+    private Value pathHash() throws IOException {
+        long content = 0;
+        for (long paths = in.length(); paths > 0; paths--) {
+            in.skipString();
+            for (long fields = in.length(); fields > 0; fields--) {
+                content += in.skipString() + in.skipString();
+            }
+        }
+        return done(Kind.PATH_HASH, 0, content);
     }
 
     private Value sortedSetWithTextScores() throws IOException {
@@ -187,7 +200,7 @@ final class Values {
     }
 
     static boolean isKnown(int type, boolean valkey) {
-        return type <= (valkey ? Types.VALKEY_HASH_2 : Types.REDIS_ARRAY);
+        return type <= (valkey ? Types.VALKEY_PATH_HASH : Types.REDIS_ARRAY);
     }
 
     static RdbException unknown(int type) {

@@ -16,48 +16,27 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /** The first pass. It reads the files to their ends, refuses what can't work, and changes nothing in the servers. */
 final class CheckPass {
 
-    /** Libraries are held until the second pass. */
-    private static final long MOST_FUNCTION_BYTES = 32 << 20;
-
     /** The assumed speed of the copy. Keys that expire before the copy ends are not certain to need memory. */
     private static final long SLOW_BYTES_A_MILLISECOND = 20_000;
-
-    /** How many names a note for users lists. */
-    private static final int MOST_NAMES = 5;
 
     /**
      * What the second pass needs.
      *
      * @param checksums by path, to notice a file that changes between the passes
-     * @param libraries each once, from the first file that has it
-     * @param disputed libraries that differ between the files
-     * @param moduleData the types of modules that had data outside of keys
-     * @param importing slots that some plain file had only half of
-     * @param missing sentences about what plain files seem to lack
+     * @param emptySlots a sentence if plain files seem to lack a shard
      */
-    record Findings(
-            Map<String, Long> checksums,
-            List<Entry.Function> libraries,
-            List<String> disputed,
-            List<String> moduleData,
-            SlotSet importing,
-            List<String> missing) {}
+    record Findings(Map<String, Long> checksums, Optional<String> emptySlots) {}
 
     private final Cluster cluster;
     private final SlotSet slots;
@@ -68,15 +47,9 @@ final class CheckPass {
 
     private final MemoryNeeds needs = new MemoryNeeds();
     private final Map<String, Long> checksums = new HashMap<>();
-    private final Map<String, Entry.Function> libraries = new LinkedHashMap<>();
-    private final SortedSet<String> disputed = new TreeSet<>();
-    private final SortedSet<String> moduleData = new TreeSet<>();
+    private final Extras extras = new Extras();
     private final Set<String> triedModules = new HashSet<>();
-    private final Set<String> missing = new TreeSet<>();
     private final BitSet usedSlots = new BitSet();
-
-    private SlotSet importing = SlotSet.EMPTY;
-    private long functionBytes;
     private Instant takenAt = Instant.MAX;
 
     CheckPass(Cluster cluster, SlotSet slots, boolean refill, CheckMode mode, Store store, Progress progress) {
@@ -94,24 +67,15 @@ final class CheckPass {
                 + files.stream().mapToLong(RestoreFile::bytes).sum() / SLOW_BYTES_A_MILLISECOND;
         try (Target target = Target.open(cluster, slots)) {
             for (RestoreFile file : files) {
-                read(file, new FileCheck(file, target, copyEnds), target.largestValue());
+                read(file, new FileCheck(target, copyEnds), target.largestValue());
             }
             // Only now, so that the message has the whole need.
             for (Primary primary : target.primaries()) {
-                needs.requireRoomIn(
-                        primary, refill ? 0 : MemoryNeeds.evictablePercent(files, primary), mode.needsSpareMemory());
+                needs.requireRoomIn(new Room(primary, files), refill, mode.needsSpareMemory());
             }
         }
-        if (!refill && files.getFirst().sha256().isEmpty()) {
-            EmptySlots.note(usedSlots).ifPresent(missing::add);
-        }
-        return new Findings(
-                Map.copyOf(checksums),
-                List.copyOf(libraries.values()),
-                List.copyOf(disputed),
-                List.copyOf(moduleData),
-                importing,
-                List.copyOf(missing));
+        boolean plain = !refill && files.getFirst().sha256().isEmpty();
+        return new Findings(Map.copyOf(checksums), plain ? EmptySlots.note(usedSlots) : Optional.empty());
     }
 
     private void read(RestoreFile file, FileCheck check, long largestValue) {
@@ -125,7 +89,9 @@ final class CheckPass {
                 if (e.reason() != RdbException.Reason.UNSUPPORTED) {
                     throw file.damaged(e.getMessage());
                 }
-                String remedy = "; remove it from the source, and save the data again";
+                String remedy = file.sha256().isPresent()
+                        ? "; upgrade the operator"
+                        : "; remove it from the source, and save the data again";
                 throw unlessDamaged(file, reader, new Refusal(file.location() + " " + e.getMessage() + remedy));
             } catch (Refusal e) {
                 throw unlessDamaged(file, reader, e);
@@ -134,10 +100,7 @@ final class CheckPass {
         } catch (IOException e) {
             throw new Failure(file.location() + " can't be read: " + e.getMessage(), e);
         }
-        if (file.sha256().isPresent()
-                && !file.sha256().get().equals(HexFormat.of().formatHex(sha256.digest()))) {
-            throw file.damaged("is damaged: its SHA-256 is not the one in its manifest");
-        }
+        file.verify(sha256);
         mode.endFile(check.own, file);
         needs.include(check.own);
     }
@@ -154,34 +117,13 @@ final class CheckPass {
         }
     }
 
-    private void library(Entry.Function library) {
-        Entry.Function known = libraries.putIfAbsent(library.library(), library);
-        if (known == null) {
-            functionBytes += library.code().length + 100;
-        } else if (!Arrays.equals(known.code(), library.code())) {
-            note(disputed, library.library());
-        }
-        if (functionBytes > MOST_FUNCTION_BYTES) {
-            throw new Refusal("the data has more than " + (MOST_FUNCTION_BYTES >> 20)
-                    + " MiB of functions; delete some in the source, and save the data again");
-        }
-    }
-
-    private static void note(Set<String> names, String name) {
-        if (names.size() < MOST_NAMES) {
-            names.add(name);
-        }
-    }
-
     private final class FileCheck implements FileScan.Visitor {
 
-        private final RestoreFile file;
         private final Target target;
         private final long copyEnds;
         private final MemoryNeeds own = new MemoryNeeds();
 
-        FileCheck(RestoreFile file, Target target, long copyEnds) {
-            this.file = file;
+        FileCheck(Target target, long copyEnds) {
             this.target = target;
             this.copyEnds = copyEnds;
 
@@ -204,36 +146,21 @@ final class CheckPass {
                 mode.requireModule(key, primary, target);
             }
             boolean expires = key.expiresAt() != 0;
-            if (!(expires && key.expiresAt() < copyEnds) && !(refill && evictable(primary, expires))) {
+            if (!(expires && key.expiresAt() < copyEnds) && !(refill && primary.mayEvict(expires))) {
                 own.add(slot, key, primary);
             } else {
                 mode.passOver(own, key, primary);
             }
         }
 
-        private static boolean evictable(Primary primary, boolean expires) {
-            String policy = primary.evictionPolicy();
-            return policy.startsWith("allkeys") || (expires && policy.startsWith("volatile"));
-        }
-
         @Override
-        public void other(Entry entry) {
-            switch (entry) {
-                case Entry.Function library -> library(library);
-                case Entry.ModuleData(String module) -> note(moduleData, module);
-                case Entry.ImportingSlots(SlotSet some) -> importing = importing.plus(some.and(file.slots()));
-                case Entry.Aux(String name, String value) -> {
-                    if (name.equals("aof-base") && value.equals("1")) {
-                        note(
-                                missing,
-                                file.location()
-                                        + " is only the base of append-only files, so all later writes are missing; name its folder to restore them, too");
-                    }
-                    if (file.takenAt().isEmpty() && name.equals("ctime") && value.matches("\\d{1,10}")) {
-                        taken(Instant.ofEpochSecond(Long.parseLong(value)));
-                    }
-                }
-                case Entry.Key _ -> throw new IllegalArgumentException("keys have a method of their own");
+        public void other(Entry entry, RestoreFile file) {
+            extras.add(entry, file);
+            if (entry instanceof Entry.Aux(String name, String value)
+                    && file.takenAt().isEmpty()
+                    && name.equals("ctime")
+                    && value.matches("\\d{1,10}")) {
+                taken(Instant.ofEpochSecond(Long.parseLong(value)));
             }
         }
 

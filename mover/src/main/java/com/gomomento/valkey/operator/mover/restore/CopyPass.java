@@ -2,10 +2,12 @@ package com.gomomento.valkey.operator.mover.restore;
 
 import static com.gomomento.valkey.operator.mover.wire.RespWriter.words;
 
+import com.gomomento.valkey.operator.mover.manifest.Manifest;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.RdbException;
 import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.rdb.Value;
+import com.gomomento.valkey.operator.mover.sink.Primary;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Failure;
@@ -15,7 +17,10 @@ import com.gomomento.valkey.operator.mover.wire.Info;
 import com.gomomento.valkey.operator.mover.wire.Reply;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The second pass, which writes. A refill only adds: its servers may hold live keys and functions. */
 final class CopyPass implements FileScan.Visitor {
@@ -34,6 +39,7 @@ final class CopyPass implements FileScan.Visitor {
     private final Store store;
     private final Progress progress;
 
+    private final Extras extras = new Extras();
     private boolean replace;
     private long now = System.currentTimeMillis();
     private long unreported;
@@ -47,32 +53,50 @@ final class CopyPass implements FileScan.Visitor {
         this.progress = progress;
     }
 
-    Skipped run(List<RestoreFile> files, CheckPass.Findings findings) {
+    /** Copies the files. {@code checksums} are those of a check by this mover; without them, the manifest's must do. */
+    Skipped run(List<RestoreFile> files, Optional<Map<String, Long>> checksums) {
         try {
             // A refill shares its servers with live keys, and a cache that drops some is better than an empty one.
-            target.allowEvictions(primary -> refill ? 100 : MemoryNeeds.evictablePercent(files, primary));
+            target.allowEvictions(primary -> refill ? 100 : new Room(primary, files).evictablePercent());
             if (!refill) {
                 empty();
             }
-            findings.libraries().forEach(this::load);
-            for (RestoreFile file : files) {
-                copy(file, findings.checksums().getOrDefault(file.path(), 0L));
+            List<Room> tight = target.primaries().stream()
+                    .map(primary -> new Room(primary, files))
+                    .filter(room -> room.loanBytes() > 0)
+                    .toList();
+            tight.forEach(room -> setMaxmemory(room.primary(), room.loanBytes()));
+            for (RestoreFile next : files) {
+                copy(next, checksums.map(known -> known.get(next.path())));
             }
             target.finish();
             if (!refill) {
                 count();
             }
+            // After a failure, the operator does this.
+            tight.forEach(room -> setMaxmemory(room.primary(), 0));
         } catch (IOException e) {
             throw new Failure("a server has answered the mover with: " + e.getMessage(), e);
         }
         return new Skipped(expired, target.takenKeys(), target.evictedKeys());
     }
 
+    /** Returns sentences about what the files held beside keys, and did not get into the cluster. */
+    List<String> notes() {
+        return extras.notes();
+    }
+
+    /** The user of an earlier operator's refill lacks the right, so an error passes. */
+    private void setMaxmemory(Primary primary, long moreBytes) {
+        target.ask(primary, words("CONFIG", "SET", "maxmemory", primary.memoryBytes() + moreBytes));
+    }
+
     private void empty() {
+        progress.beginDeleting();
 
         // An earlier attempt with append-only files may have left it on. Valkey 8.0 refuses this.
         target.askAll(words("CONFIG", "SET", "import-mode", "no"));
-        target.flushKeys("FLUSHALL", 0);
+        target.flushForRestore();
         target.flushFunctions();
     }
 
@@ -88,22 +112,34 @@ final class CopyPass implements FileScan.Visitor {
         }
     }
 
-    private void copy(RestoreFile file, long checksum) {
+    private void copy(RestoreFile file, Optional<Long> checksum) {
         // Among plain files, the first that has a key wins. A backup has each key once, and overwrites what a stray
         // mover wrote.
         replace = !refill && file.sha256().isPresent();
         String changed = file.location() + " has changed since it was checked";
-        try (InputStream in = file.content(store.read(file.path()), progress)) {
+        MessageDigest sha256 = Manifest.newDigest();
+        try (InputStream in = file.content(
+                checksum.isPresent() ? store.read(file.path()) : store.read(file.path(), sha256), progress)) {
             RdbReader reader = RdbReader.inPieces(in, target.largestValue());
             FileScan.run(file, reader, this);
-            if (reader.checksum() != checksum) {
+            if (checksum.isEmpty()) {
+                file.verify(sha256);
+            } else if (reader.checksum() != checksum.get()) {
                 throw new Failure(changed);
             }
         } catch (RdbException e) {
-            throw new Failure(changed + ", and now " + e.getMessage(), e);
+            // The next attempt's own check gives the better reason, if there is one.
+            throw checksum.isPresent()
+                    ? new Failure(changed + ", and now " + e.getMessage(), e)
+                    : file.damaged("has changed since it was checked, and now " + e.getMessage());
         } catch (IOException e) {
             throw new Failure(file.location() + " can't be read: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void other(Entry entry, RestoreFile file) {
+        extras.add(entry, file).ifPresent(this::load);
     }
 
     @Override

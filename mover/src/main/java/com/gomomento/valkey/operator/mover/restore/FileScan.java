@@ -19,7 +19,7 @@ final class FileScan {
         void key(int slot, Entry.Key key) throws IOException;
 
         /** Gets each entry that is no key. */
-        default void other(Entry entry) {}
+        void other(Entry entry, RestoreFile file);
 
         /** Is called after each few hundred kilobytes, and at the end. */
         void step();
@@ -58,7 +58,7 @@ final class FileScan {
                     // They still belonged to another server, whose file has all their keys.
                     slots = slots.minus(importing);
                 }
-                visitor.other(entry);
+                visitor.other(entry, file);
             }
             if (reader.position() - reported >= STEP_BYTES) {
 

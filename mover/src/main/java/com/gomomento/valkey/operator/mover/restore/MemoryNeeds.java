@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.Value;
 import com.gomomento.valkey.operator.mover.sink.Primary;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -27,15 +26,6 @@ final class MemoryNeeds {
 
     private static final long MEBIBYTE = 1 << 20;
 
-    /** A cache that was full to the byte does not quite fit a server of its size, because the mover's connection takes memory, too. */
-    private static final int EVICTABLE_PERCENT = 1;
-
-    /** For data that is known to have fitted this much memory. Another mode or release, or a table that has grown, takes more. */
-    private static final int EVICTABLE_PERCENT_IF_IT_FITTED = 10;
-
-    /** A full server is a little over {@code maxmemory} between two evictions. */
-    private static final double FITTED_SLACK = 1.02;
-
     /** While a table grows, the server has the old one and the new one. */
     private static final int SPARE_PERCENT = 5;
 
@@ -44,10 +34,15 @@ final class MemoryNeeds {
 
     private final long[] bySlot = new long[SlotSet.COUNT];
 
+    /** The part of {@link #bySlot} that no server of this policy may evict. */
+    private final long[] lastingBySlot = new long[SlotSet.COUNT];
+
     private long passedOver;
 
     void add(int slot, Entry.Key key, Primary primary) {
-        bySlot[slot] += leastBytes(key, primary);
+        long bytes = leastBytes(key, primary);
+        bySlot[slot] += bytes;
+        lastingBySlot[slot] += primary.mayEvict(key.expiresAt() != 0) ? 0 : bytes;
     }
 
     /** Counts a key that took memory when its file was written, and is not certain to need any now. */
@@ -62,6 +57,7 @@ final class MemoryNeeds {
                 (double) tookBytes
                         / Math.max(1, passedOver + Arrays.stream(bySlot).sum()));
         Arrays.setAll(bySlot, slot -> (long) (bySlot[slot] * factor));
+        Arrays.setAll(lastingBySlot, slot -> (long) (lastingBySlot[slot] * factor));
     }
 
     private static long leastBytes(Entry.Key key, Primary primary) {
@@ -78,39 +74,33 @@ final class MemoryNeeds {
     void include(MemoryNeeds other) {
         for (int slot = 0; slot < bySlot.length; slot++) {
             bySlot[slot] = Math.max(bySlot[slot], other.bySlot[slot]);
+            lastingBySlot[slot] = Math.max(lastingBySlot[slot], other.lastingBySlot[slot]);
         }
     }
 
-    /** Returns the percentage of its keys that a new server with an eviction policy may evict. */
-    static int evictablePercent(List<RestoreFile> files, Primary primary) {
-        double took = 0;
-        for (RestoreFile file : files) {
-            if (file.memoryBytes().isEmpty()) {
-                return EVICTABLE_PERCENT;
-            }
-            took += (double) file.memoryBytes().get()
-                    * file.slots().and(primary.slots()).size()
-                    / file.slots().size();
-        }
-        return took <= primary.memoryBytes() * FITTED_SLACK ? EVICTABLE_PERCENT_IF_IT_FITTED : EVICTABLE_PERCENT;
-    }
-
-    /** {@code withSpare} also asks for the memory that the copy itself takes, unless the server can evict keys for it. */
-    void requireRoomIn(Primary primary, int evictablePercent, boolean withSpare) {
-        long bytes = IntStream.range(0, bySlot.length)
-                .filter(primary.slots()::contains)
-                .mapToLong(slot -> bySlot[slot])
-                .sum();
-        boolean evicts = !primary.evictionPolicy().equals("noeviction");
-        if (withSpare && !evicts) {
+    /** {@code withSpare} also asks for the memory that the copy itself takes, as far as the server can't evict keys for it. */
+    void requireRoomIn(Room room, boolean refill, boolean withSpare) {
+        Primary primary = room.primary();
+        long all = sum(bySlot, primary);
+        long lasting = sum(lastingBySlot, primary);
+        long kept = Math.max(lasting, all / 100 * (100 - (refill ? 0 : room.evictablePercent())));
+        long loan = room.fits(all) ? room.loanBytes() : 0;
+        if (withSpare && lasting > 0) {
             // The commands of the copy fill the replication backlog. For small keys, they are twice as large as the
             // data.
-            bytes += bytes / 100 * SPARE_PERCENT + SPARE_BYTES + Math.min(primary.backlogBytes(), 2 * bytes);
+            long spare = loan > 0 ? MEBIBYTE : lasting / 100 * SPARE_PERCENT + SPARE_BYTES;
+            kept = Math.max(kept, lasting + spare + Math.min(primary.backlogBytes(), 2 * all));
         }
-        int keptPercent = evicts ? 100 - evictablePercent : 100;
-        if (bytes / 100 * keptPercent > primary.roomBytes()) {
+        if (kept - loan > primary.roomBytes()) {
             throw primary.tooSmall("has room for " + primary.roomBytes() / MEBIBYTE + " MiB and would need at least "
-                    + Math.ceilDiv(bytes, MEBIBYTE) + " MiB");
+                    + Math.ceilDiv(Math.max(all, kept), MEBIBYTE) + " MiB");
         }
+    }
+
+    private static long sum(long[] bytesBySlot, Primary primary) {
+        return IntStream.range(0, SlotSet.COUNT)
+                .filter(primary.slots()::contains)
+                .mapToLong(slot -> bytesBySlot[slot])
+                .sum();
     }
 }

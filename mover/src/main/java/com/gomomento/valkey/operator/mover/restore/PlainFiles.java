@@ -7,7 +7,10 @@ import com.gomomento.valkey.operator.mover.volume.AofListing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,14 +20,24 @@ import java.util.stream.Stream;
  *
  * @param paths in the order in which they are restored
  * @param appendOnly true if they are the append-only files of one server, and otherwise they are RDB files
+ * @param notes sentences that name the files which a folder or a pattern has stood for
  */
-record PlainFiles(List<String> paths, boolean appendOnly) {
+record PlainFiles(List<String> paths, boolean appendOnly, List<String> notes) {
     private static final String FIELD = "spec.bootstrap.restore.files";
-    private static final String PACKED = "(\\.gz|\\.zst)?";
-    private static final Pattern RDB = Pattern.compile("(?is).*\\.rdb(\\.(?!md5|sha)\\w+)?");
-    private static final Pattern AOF = Pattern.compile("(?s).*\\.aof" + PACKED);
-    private static final Pattern AOF_PART = Pattern.compile("(?s).*\\.\\d+\\.(base|incr)\\.aof" + PACKED);
-    private static final Pattern LISTED_PART = Pattern.compile("(?s).*(\\.aof|\\.\\d+\\.base\\.rdb)" + PACKED);
+    private static final String PACKED = "(\\.gz|\\.gzip|\\.zst|\\.zstd)?";
+    private static final Pattern RDB = Pattern.compile("(?is).*\\.rdb" + PACKED);
+    private static final Pattern AOF = Pattern.compile("(?is).*\\.aof" + PACKED);
+    private static final Pattern AOF_PART = Pattern.compile("(?is).*\\.\\d+\\.(base|incr)\\.aof" + PACKED);
+    private static final Pattern LISTED_PART = Pattern.compile("(?is).*(\\.aof|\\.\\d+\\.base\\.rdb)" + PACKED);
+
+    /** macOS leaves {@code ._dump.rdb} beside a copy, and a server that is killed while it saves leaves {@code temp-123.rdb}. */
+    private static final Pattern STRAY =
+            Pattern.compile("(?s)\\..*|temp-(\\d+(\\.\\d+)*\\.rdb|rewriteaof-.*|.*\\.aof\\.(incr|manifest))");
+
+    /** What a reader might have expected to be restored. */
+    private static final Pattern LIKE_DATA = Pattern.compile("(?is)[^.].*\\.(rdb|aof)(?!\\.(md5|sha)).*");
+
+    private static final int MOST_NAMES = 6;
     private static final String AOF_MANIFEST = ".manifest";
     private static final String AOF_FOLDER = "appendonlydir";
 
@@ -43,7 +56,11 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
                         .flatMap(files -> files.paths().stream())
                         .distinct()
                         .toList(),
-                found.getFirst().appendOnly());
+                found.getFirst().appendOnly(),
+                found.stream()
+                        .flatMap(files -> files.notes().stream())
+                        .limit(MOST_NAMES)
+                        .toList());
     }
 
     private static PlainFiles of(String item, Store store) {
@@ -53,14 +70,47 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
         if (!item.isEmpty() && store.size(item).orElse(0) > 0) {
             return ofNames(folder, List.of(name), store);
         }
-        List<String> names = name.contains("*") ? matching(folder, name, store) : inFolder(item, store);
+        boolean isPattern = name.contains("*");
+        List<String> all = isPattern
+                ? matching(folder, name, store)
+                : store.list(item, "").stream().sorted().toList();
+        List<String> usual =
+                all.stream().filter(STRAY.asMatchPredicate().negate()).toList();
+        List<String> names = isPattern ? usual : inFolder(item, usual, store);
         if (names.isEmpty()) {
             boolean empty = !item.isEmpty() && store.size(item).isPresent();
             throw new Refusal(store.location(item)
                     + (empty ? " is empty" : " does not exist, or is a folder without RDB files or append-only files")
                     + "; correct " + FIELD);
         }
-        return ofNames(name.contains("*") ? folder : item, names, store);
+        refuseTwoForms(names, store.location(item));
+        PlainFiles files = ofNames(isPattern ? folder : item, names, store);
+        Set<String> taken = Set.copyOf(files.paths());
+        List<String> leftOut = all.stream()
+                .filter(LIKE_DATA.asMatchPredicate())
+                .filter(other ->
+                        !other.endsWith(AOF_MANIFEST) && !taken.contains(path(isPattern ? folder : item, other)))
+                .toList();
+        String note = store.location(item) + " stands for " + some(names)
+                + (leftOut.isEmpty() ? "" : ", and not for " + some(leftOut));
+        return new PlainFiles(files.paths(), files.appendOnly(), List.of(note));
+    }
+
+    private static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
+                + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+    }
+
+    /** A packed copy beside a file is probably older, and would bring deleted keys back. */
+    private static void refuseTwoForms(List<String> names, String location) {
+        Map<String, String> byPlainName = new HashMap<>();
+        for (String name : names) {
+            String other = byPlainName.put(name.replaceFirst("(?i)" + PACKED + "$", ""), name);
+            if (other != null) {
+                throw new Refusal(location + " has " + other + " and " + name
+                        + ", which may be of different times; name one of them in " + FIELD);
+            }
+        }
     }
 
     private static List<String> matching(String folder, String name, Store store) {
@@ -72,8 +122,7 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
                 .toList();
     }
 
-    private static List<String> inFolder(String folder, Store store) {
-        List<String> all = store.list(folder, "").stream().sorted().toList();
+    private static List<String> inFolder(String folder, List<String> all, Store store) {
         if (all.contains(Manifest.FILE)) {
             throw new Refusal(
                     store.location(folder) + " is a backup; name it in spec.bootstrap.restore.name, and not in files");
@@ -85,7 +134,8 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
                 .filter(name -> !(listed && LISTED_PART.matcher(name).matches()))
                 .toList());
         store.list(path(folder, AOF_FOLDER), "").stream()
-                .filter(name -> name.endsWith(AOF_MANIFEST))
+                .filter(name ->
+                        name.endsWith(AOF_MANIFEST) && !STRAY.matcher(name).matches())
                 .forEach(name -> names.add(path(AOF_FOLDER, name)));
         return names;
     }
@@ -107,7 +157,9 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
                     + names.getLast() + "), which may be of different times; name one of them in " + FIELD);
         }
         return new PlainFiles(
-                paths.getFirst().endsWith(AOF_MANIFEST) ? listedIn(paths.getFirst(), store) : paths, appendOnly);
+                paths.getFirst().endsWith(AOF_MANIFEST) ? listedIn(paths.getFirst(), store) : paths,
+                appendOnly,
+                List.of());
     }
 
     private static List<String> listedIn(String manifest, Store store) {
@@ -118,7 +170,7 @@ record PlainFiles(List<String> paths, boolean appendOnly) {
                         new Refusal(store.location(manifest) + " is damaged: it is no manifest of append-only files"))
                 .stream()
                 .map(name -> path(folder, name))
-                .map(path -> Stream.of(path, path + ".gz", path + ".zst")
+                .map(path -> Stream.of(path, path + ".gz", path + ".zst", path + ".gzip", path + ".zstd")
                         .filter(form -> store.size(form).isPresent())
                         .findFirst()
                         .orElseThrow(() -> new Refusal(store.location(path)

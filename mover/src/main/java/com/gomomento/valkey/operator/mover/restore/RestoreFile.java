@@ -9,7 +9,9 @@ import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +64,11 @@ record RestoreFile(
         return file;
     }
 
+    /** Throws unless the store answers, and still has the file. */
+    void requireIn(Store store) {
+        size(store, path, "put it back");
+    }
+
     private static long size(Store store, String path, String remedy) {
         return store.size(path).orElseThrow(() -> new Refusal(store.location(path) + " does not exist; " + remedy));
     }
@@ -73,6 +80,13 @@ record RestoreFile(
             return sha256.isPresent() ? counted : Unpacking.of(counted, this);
         } catch (IOException e) {
             throw new Failure(location + " can't be read: " + e.getMessage(), e);
+        }
+    }
+
+    /** Throws unless a backup's file has the SHA-256 that its manifest states. */
+    void verify(MessageDigest read) {
+        if (sha256.isPresent() && !sha256.get().equals(HexFormat.of().formatHex(read.digest()))) {
+            throw damaged("is damaged: its SHA-256 is not the one in its manifest");
         }
     }
 

@@ -4,12 +4,14 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.imports.AofReplay;
 import com.gomomento.valkey.operator.mover.manifest.StoredBackups;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
+import com.gomomento.valkey.operator.mover.sink.Servers;
 import com.gomomento.valkey.operator.mover.sink.Target;
 import com.gomomento.valkey.operator.mover.store.Store;
 import com.gomomento.valkey.operator.mover.task.Progress;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Task;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public record RestoreTask(Task task, Progress progress) {
         if (task.backup().isEmpty() && task.files().isEmpty()) {
             throw new Refusal("the restore names neither a backup nor a file; set spec.bootstrap.restore");
         }
+        progress.clean(task.checked());
         SlotSet slots = task.slots().orElse(SlotSet.ALL);
         try (Store store = Store.open(task.store())) {
             Optional<PlainFiles> plain =
@@ -37,7 +40,9 @@ public record RestoreTask(Task task, Progress progress) {
                     : RestoreFile.ofBackup(backup(store), store, slots);
             progress.totalBytes(files.stream().mapToLong(RestoreFile::bytes).sum());
             boolean appendOnly = plain.filter(PlainFiles::appendOnly).isPresent();
-            progress.message(String.join("; ", appendOnly ? replay(files, store) : copy(files, slots, store)));
+            List<String> notes = new ArrayList<>(appendOnly ? replay(files, store) : copy(files, slots, store));
+            plain.ifPresent(found -> notes.addAll(found.notes()));
+            progress.message(String.join("; ", notes));
         }
     }
 
@@ -70,18 +75,33 @@ public record RestoreTask(Task task, Progress progress) {
 
     private List<String> copy(List<RestoreFile> files, SlotSet slots, Store store) {
         boolean refill = task.slots().isPresent();
-        CheckPass.Findings findings =
-                new CheckPass(task.cluster(), slots, refill, new CheckMode.Closed(), store, progress).run(files);
-        progress.beginCopying();
-
-        CopyPass.Skipped skipped;
+        Optional<CheckPass.Findings> findings = Optional.empty();
+        if (task.checked()) {
+            files.stream()
+                    .flatMap(file -> file.takenAt().stream())
+                    .min(Instant::compareTo)
+                    .ifPresent(progress::takenAt);
+            // This report lets the operator close the cluster.
+            progress.beginCopying();
+            Servers.awaitUser(task.cluster());
+        } else {
+            findings = Optional.of(
+                    new CheckPass(task.cluster(), slots, refill, new CheckMode.Closed(), store, progress).run(files));
+            progress.beginCopying();
+        }
+        List<String> notes = new ArrayList<>();
+        findings.flatMap(CheckPass.Findings::emptySlots).ifPresent(notes::add);
         try (Target target = Target.open(task.cluster(), slots)) {
-            skipped = new CopyPass(target, refill, store, progress).run(files, findings);
+            // The wait may have been long, and the data must not be deleted while the store is away.
+            files.getFirst().requireIn(store);
+            CopyPass copy = new CopyPass(target, refill, store, progress);
+            notes.addAll(notes(copy.run(files, findings.map(CheckPass.Findings::checksums)), refill));
+            notes.addAll(copy.notes());
         }
         if (!refill) {
             AofReplay.cleanUpReplicas(task.cluster());
         }
-        return notes(findings, skipped, refill);
+        return notes;
     }
 
     private List<String> replay(List<RestoreFile> files, Store store) {
@@ -104,9 +124,9 @@ public record RestoreTask(Task task, Progress progress) {
         return key.expiresAt() != 0 && key.expiresAt() < LONG_AGO;
     }
 
-    /** Returns what the files seem to lack, and what was in them and is not in the cluster. */
-    private static List<String> notes(CheckPass.Findings findings, CopyPass.Skipped skipped, boolean refill) {
-        List<String> notes = new ArrayList<>(findings.missing());
+    /** Returns sentences about the keys that were in the files and are not in the cluster. */
+    private static List<String> notes(CopyPass.Skipped skipped, boolean refill) {
+        List<String> notes = new ArrayList<>();
         if (skipped.expired() > 0) {
             notes.add(keys(skipped.expired()) + " had expired since the data was saved");
         }
@@ -116,18 +136,6 @@ public record RestoreTask(Task task, Progress progress) {
         }
         if (skipped.evicted() > 0) {
             notes.add("the servers are full and have evicted " + keys(skipped.evicted()));
-        }
-        if (!findings.disputed().isEmpty()) {
-            notes.add("the files differ in the function libraries " + String.join(", ", findings.disputed())
-                    + ", and the first file won");
-        }
-        if (!findings.moduleData().isEmpty()) {
-            notes.add("what modules kept outside of keys, such as search indexes, was left out ("
-                    + String.join(", ", findings.moduleData()) + ")");
-        }
-        if (!findings.importing().isEmpty()) {
-            notes.add("a file's keys of " + findings.importing().size()
-                    + " slots were left out, because its server was still importing these slots");
         }
         return notes;
     }

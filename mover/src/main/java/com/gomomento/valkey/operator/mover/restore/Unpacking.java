@@ -1,24 +1,27 @@
 package com.gomomento.valkey.operator.mover.restore;
 
 import com.gomomento.valkey.operator.mover.task.Refusal;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
+import java.util.regex.Pattern;
 
 /** Unpacks a file of gzip or zstd while it is read. Its first bytes tell which it is, whatever its name. */
 final class Unpacking extends InputStream {
     private static final String GZIP = "\u001f\u008b";
-    private static final String ZSTD = "(\u00b5/\u00fd";
+
+    /** A frame with data, or one to skip, with which {@code pzstd} begins. */
+    private static final Pattern ZSTD = Pattern.compile("\\(\u00b5/\u00fd|[P-_]\\*M\u0018");
+
+    /** Valkey 9.2 packs a whole snapshot in its own way with {@code rdbcompression lz4} or {@code zstd}. */
+    private static final String VALKEY_STREAM = "VCS";
+
     private static final Map<String, String> OTHERS =
             Map.of("PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "\4\"M\u0018", "lz4", "7z\u00bc\u00af", "7z");
     private static final String TAR = "ustar";
     private static final int TAR_AT = 257;
-    private static final int BUFFER_BYTES = 64 << 10;
 
     private final InputStream in;
     private final String format;
@@ -27,18 +30,14 @@ final class Unpacking extends InputStream {
     private Unpacking(InputStream packed, String format, RestoreFile file) {
         this.format = format;
         this.file = file;
-        try {
-            this.in = format.equals("gzip") ? new GZIPInputStream(packed, BUFFER_BYTES) : new ZstdInputStream(packed);
-        } catch (IOException e) {
-            throw damaged(e);
-        }
+        this.in = format.equals("gzip") ? new GzipMembers(packed) : new ZstdFrames(packed);
     }
 
     /** Returns the content of a file. {@code stored} must throw no {@link IOException}, because that is taken for damage. */
     static InputStream of(InputStream stored, RestoreFile file) throws IOException {
         PushbackInputStream in = new PushbackInputStream(stored, TAR_AT + TAR.length());
         String start = peek(in);
-        if (start.startsWith(GZIP) || start.startsWith(ZSTD)) {
+        if (start.startsWith(GZIP) || ZSTD.matcher(start).lookingAt()) {
             in = new PushbackInputStream(
                     new Unpacking(in, start.startsWith(GZIP) ? "gzip" : "zstd", file), TAR_AT + TAR.length());
             start = peek(in);
@@ -48,6 +47,11 @@ final class Unpacking extends InputStream {
                 throw new Refusal(
                         file.location() + " is packed with " + other.getValue() + "; unpack it, or use gzip or zstd");
             }
+        }
+        if (start.startsWith(VALKEY_STREAM)) {
+            throw new Refusal(
+                    file.location() + " was written with rdbcompression lz4 or zstd, which the mover can't read;"
+                            + " load it into a server, set rdbcompression to yes there, and run SAVE");
         }
         // A tar archive begins with a file name, which zeros fill up.
         if (start.startsWith(TAR, TAR_AT)
@@ -74,7 +78,7 @@ final class Unpacking extends InputStream {
     public int read(byte[] into, int offset, int length) {
         try {
             return in.read(into, offset, length);
-        } catch (IOException | MalformedInputException e) {
+        } catch (IOException e) {
             throw damaged(e);
         }
     }

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param slots all of them in Standalone mode
  * @param databases how many there are
  * @param memoryBytes {@code maxmemory}; without it the container's limit; without both {@link Long#MAX_VALUE}
+ * @param hasMaxmemory true if {@code memoryBytes} is the server's {@code maxmemory}
  * @param emptyBytes how much of that an empty server takes
  * @param backlogBytes {@code repl-backlog-size}
  * @param evictionPolicy {@code noeviction} if there is no {@code maxmemory}
@@ -36,6 +37,7 @@ public record Primary(
         String version,
         int databases,
         long memoryBytes,
+        boolean hasMaxmemory,
         long emptyBytes,
         long backlogBytes,
         String evictionPolicy,
@@ -74,6 +76,7 @@ public record Primary(
                 info.text("valkey_version"),
                 (int) config.number(databasesDirective(mode), 1),
                 maxmemory > 0 ? maxmemory : limit > 0 ? limit : Long.MAX_VALUE,
+                maxmemory > 0,
                 info.number("used_memory_startup"),
                 config.number("repl-backlog-size"),
                 maxmemory > 0 ? info.text("maxmemory_policy") : "noeviction",
@@ -109,6 +112,11 @@ public record Primary(
         return Math.max(0, memoryBytes - emptyBytes);
     }
 
+    /** True if the server's policy lets it evict a key with or without a TTL. */
+    public boolean mayEvict(boolean expires) {
+        return evictionPolicy.startsWith("allkeys") || (expires && evictionPolicy.startsWith("volatile"));
+    }
+
     /** Returns the longest payload that the server takes and the mover can hold. */
     public long largestValue() {
         return Math.min(Math.min(longestWord, LARGEST_IN_HEAP), Integer.MAX_VALUE);
@@ -132,6 +140,10 @@ public record Primary(
         Value value = key.value();
         if (value.kind() == Value.Kind.HASH_WITH_TTLS) {
             requireFieldTtls(key.name());
+        }
+        if (value.kind() == Value.Kind.PATH_HASH && (isValkey8() || version.matches("9\\.[01]\\..*"))) {
+            throw new Refusal("the key " + Quoting.quote(key.name()) + " is a path hash, which Valkey " + version
+                    + " can't hold; use Valkey 9.2 or later");
         }
         long longest = Math.max(value.longestWord(), key.name().length);
         if (longest > longestWord) {

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.sink;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.wire.Info;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,8 @@ final class PrimaryWatch {
     /** A replica that was dropped is back within a second or two. */
     private static final Duration ABSENCE_LIMIT = Duration.ofSeconds(10);
 
+    private static final Duration FREEING_LIMIT = Duration.ofMinutes(10);
+
     private static final long MOST_AHEAD = 16 << 20;
 
     private final Pipeline pipeline;
@@ -28,6 +31,8 @@ final class PrimaryWatch {
     private final int replicas;
     private final long mostAhead;
     private long pacedAt;
+    private boolean freeing;
+    private long freedAt;
     private long evicted;
     private OptionalLong absentSince = OptionalLong.empty();
 
@@ -45,6 +50,9 @@ final class PrimaryWatch {
      * a replica that falls too far behind is dropped and needs a full sync.
      */
     void pace() {
+        if (freeing && pipeline.sentBytes() - freedAt >= Math.min(MOST_AHEAD, primary.memoryBytes() / 64)) {
+            awaitFreeMemory(false);
+        }
         if (replicas > 0 && pipeline.sentBytes() - pacedAt >= mostAhead) {
             caughtUp();
             pacedAt = pipeline.sentBytes();
@@ -75,10 +83,25 @@ final class PrimaryWatch {
         }
     }
 
-    /** True while the server frees deleted keys in the background. */
-    boolean isFreeing() {
+    /**
+     * Waits while the server frees deleted keys in the background. Unless {@code all}, a quarter of its memory is enough for now, and {@link #pace}
+     * looks again long before new keys have filled that.
+     */
+    void awaitFreeMemory(boolean all) {
+        long start = System.nanoTime();
         try {
-            return info("memory").number("lazyfree_pending_objects") > 0;
+            while (true) {
+                Info memory = info("memory");
+                freeing = memory.number("lazyfree_pending_objects") > 0;
+                if (!freeing || (!all && memory.number("used_memory") < primary.memoryBytes() / 4 * 3)) {
+                    freedAt = pipeline.sentBytes();
+                    return;
+                }
+                if (System.nanoTime() - start > FREEING_LIMIT.toNanos()) {
+                    throw new Failure("pod " + primary.pod() + " has not freed the memory of deleted keys in time");
+                }
+                Sleep.sleep(Duration.ofMillis(20));
+            }
         } catch (IOException e) {
             throw Servers.lost(primary.shard().primary(), e);
         }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.mover.sink;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
+import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.wire.ClusterNodes;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.Endpoint;
@@ -19,6 +20,8 @@ public final class Servers {
 
     /** A server answers nothing while it restores a large value, or flushes many keys. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Duration LONGEST_WAIT_FOR_USER = Duration.ofMinutes(1);
 
     /** Asks one server. */
     interface Caller {
@@ -47,6 +50,32 @@ public final class Servers {
         }
         connection.close();
         throw new Failure("another server has taken the place of the one in pod " + node.pod());
+    }
+
+    /**
+     * Waits until all servers have the mover's user, which shows that they are closed to clients. A replica that is still open would let its
+     * clients read half of the data.
+     */
+    public static void awaitUser(Cluster cluster) {
+        long deadline = System.nanoTime() + LONGEST_WAIT_FOR_USER.toNanos();
+        for (Cluster.Shard shard : cluster.shards()) {
+            awaitUser(cluster, shard.primary(), deadline);
+            shard.replicas().forEach(replica -> awaitUser(cluster, replica, deadline));
+        }
+    }
+
+    private static void awaitUser(Cluster cluster, Cluster.Node node, long deadline) {
+        while (true) {
+            try {
+                connect(cluster, node).close();
+                return;
+            } catch (Failure e) {
+                if (!(e.getCause() instanceof ServerError) || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+            }
+            Sleep.sleep(Duration.ofMillis(100));
+        }
     }
 
     private static Connection connect(Cluster cluster, Cluster.Node node) {

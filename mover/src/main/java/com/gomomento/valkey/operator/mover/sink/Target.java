@@ -8,7 +8,6 @@ import com.gomomento.valkey.operator.mover.rdb.Quoting;
 import com.gomomento.valkey.operator.mover.task.Cluster;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
-import com.gomomento.valkey.operator.mover.task.Sleep;
 import com.gomomento.valkey.operator.mover.wire.Connection;
 import com.gomomento.valkey.operator.mover.wire.KeySlot;
 import com.gomomento.valkey.operator.mover.wire.Reply;
@@ -32,7 +31,6 @@ import java.util.function.ToIntFunction;
  */
 public final class Target implements AutoCloseable {
 
-    private static final Duration FLUSH_LIMIT = Duration.ofMinutes(10);
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
     private final List<Pipeline> pipelines = new ArrayList<>();
@@ -177,7 +175,7 @@ public final class Target implements AutoCloseable {
                 throw new Failure("pod " + pipeline.primary().pod() + " has lost the first pieces of the key "
                         + Quoting.quote(name));
             }
-            if (expiresAt == 0 && !pipeline.primary().evictionPolicy().startsWith("allkeys")) {
+            if (expiresAt == 0 && !pipeline.primary().mayEvict(false)) {
                 // Only the TTL of its pieces let the server evict it.
                 throw pipeline.primary().tooSmall("ran out of memory");
             }
@@ -187,13 +185,14 @@ public final class Target implements AutoCloseable {
     /** Runs a {@code FLUSHALL} or {@code FLUSHDB} everywhere, and waits until the memory is free. A primary that blocked for that long would be failed over. */
     public void flushKeys(String command, int database) {
         sendToAll(database, RespWriter.words(command, "ASYNC"));
-        long start = System.nanoTime();
-        while (watches.stream().anyMatch(PrimaryWatch::isFreeing)) {
-            if (System.nanoTime() - start > FLUSH_LIMIT.toNanos()) {
-                throw new Failure("the servers have not freed the memory of deleted keys in time");
-            }
-            Sleep.sleep(Duration.ofMillis(20));
-        }
+        watches.forEach(watch -> watch.awaitFreeMemory(true));
+    }
+
+    /** Deletes all keys. The servers free the rest of their memory while {@link #restore} sends new ones. */
+    public void flushForRestore() {
+        sendToAll(0, RespWriter.words("FLUSHALL", "ASYNC"));
+        flush();
+        watches.forEach(watch -> watch.awaitFreeMemory(false));
     }
 
     /** Deletes all functions. Valkey 8.1.1 can crash if it loads a library while another thread frees the old ones (valkey#1826). */
@@ -235,6 +234,11 @@ public final class Target implements AutoCloseable {
         Pipeline pipeline = pipelines.get(owner(slot));
         pipeline.select(database, false);
         return pipeline.ask(words);
+    }
+
+    /** Sends a command to one of the {@link #primaries}, and returns its reply, which may be an error. */
+    public Reply ask(Primary primary, byte[]... words) {
+        return pipelines.get(primaries().indexOf(primary)).ask(words);
     }
 
     /** Sends a command to each primary, and returns their replies, which may be errors, in the order of {@link #primaries}. */

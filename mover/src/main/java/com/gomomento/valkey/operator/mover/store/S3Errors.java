@@ -75,7 +75,11 @@ final class S3Errors {
             case "NoSuchBucket" -> "the bucket " + spec.bucket() + " does not exist; create it, or correct s3.bucket";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken", "Unauthorized" ->
                 "the store doesn't accept the credentials of " + credentials + " (" + code + "); correct them";
-            case "AccessDenied" -> "the store denies it to the credentials of " + credentials + "; give them the right";
+            case "AccessDenied" ->
+                "the store denies it to the credentials of " + credentials + "; give them the right"
+                        + (spec.encryption().isEmpty()
+                                ? ", or set s3.encryption if the bucket's policy demands that of uploads"
+                                : "");
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
                 "the bucket is in another region (" + code + "); correct s3.region";
             case "NoSuchUpload" -> "something else has aborted the upload";

@@ -29,6 +29,27 @@ final class S3Store implements Store {
         return client;
     }
 
+    /** Begins a request that writes a whole object. */
+    PutObjectRequest.Builder put(String path) {
+        return PutObjectRequest.builder()
+                .bucket(bucket())
+                .key(key(path))
+                .serverSideEncryption(spec.encryption().orElse(null))
+                .ssekmsKeyId(spec.kmsKeyId().orElse(null));
+    }
+
+    /** Begins an upload in parts, and returns its id. */
+    String beginUpload(String path) {
+        return call(
+                "written",
+                path,
+                () -> client.createMultipartUpload(create -> create.bucket(bucket())
+                                .key(key(path))
+                                .serverSideEncryption(spec.encryption().orElse(null))
+                                .ssekmsKeyId(spec.kmsKeyId().orElse(null)))
+                        .uploadId());
+    }
+
     String bucket() {
         return spec.bucket();
     }
@@ -82,9 +103,7 @@ final class S3Store implements Store {
 
     @Override
     public boolean create(String path, byte[] content, String draft) {
-        PutObjectRequest put = PutObjectRequest.builder()
-                .bucket(bucket())
-                .key(key(path))
+        PutObjectRequest put = put(path)
                 .contentType("application/json")
                 .contentMD5(S3Upload.md5(content, content.length))
                 .build();

@@ -95,13 +95,7 @@ final class S3Upload implements Store.Upload {
 
     private void send() {
         if (uploadId.isEmpty()) {
-            uploadId = store.call(
-                    "written",
-                    path,
-                    () -> store.client()
-                            .createMultipartUpload(
-                                    create -> create.bucket(store.bucket()).key(store.key(path)))
-                            .uploadId());
+            uploadId = store.beginUpload(path);
         }
         int number = ++parts;
         String id = uploadId;
@@ -173,9 +167,9 @@ final class S3Upload implements Store.Upload {
                     path,
                     () -> store.client()
                             .putObject(
-                                    put -> put.bucket(store.bucket())
-                                            .key(store.key(path))
-                                            .contentMD5(md5(buffer, filled)),
+                                    store.put(path)
+                                            .contentMD5(md5(buffer, filled))
+                                            .build(),
                                     body(buffer, filled)));
             return;
         }

@@ -54,6 +54,7 @@ public final class Progress {
     private long bytes;
     private String written = "";
     private int quietTicks;
+    private long seconds;
     private boolean finished;
     private boolean clean;
 
@@ -125,9 +126,17 @@ public final class Progress {
         report.put("crossSlotCommands", count);
     }
 
-    /** Says whether this run of a backup is sure to leave nothing in the store if it ends now. Only a final report has that. */
+    /** Says whether a backup is sure to leave nothing in the store if it ends now, or a restore to have deleted nothing. Only a final report has that. */
     public synchronized void clean(boolean sure) {
         clean = sure;
+    }
+
+    /** Takes {@link #clean} back just before a restore deletes keys. It throws if the final report has promised that none are deleted. */
+    public synchronized void beginDeleting() {
+        if (finished) {
+            throw new Failure("the mover was stopped");
+        }
+        clean = false;
     }
 
     /** Adds what to do on SIGTERM. It runs on another thread than the task, and all of it has 8 seconds. */
@@ -140,8 +149,9 @@ public final class Progress {
         onStop.forEach(Runnable::run);
     }
 
-    /** Reports what has changed. It is called once a second. */
+    /** Reports. It is called once a second, and each line counts the calls, so that the operator sees that the mover lives. */
     public synchronized void tick() {
+        report.put("seconds", seconds++);
         if (phase != Phase.FOLLOWING || ++quietTicks >= TICKS_WHILE_FOLLOWING) {
             write();
         }

@@ -19,7 +19,9 @@ public sealed interface StoreSpec {
             Optional<String> credentialsSecret,
             Optional<Path> credentialsDir,
             Optional<String> caSecret,
-            Optional<Path> caFile)
+            Optional<Path> caFile,
+            Optional<String> encryption,
+            Optional<String> kmsKeyId)
             implements StoreSpec {}
 
     /** A PersistentVolumeClaim, and where it is mounted. */
@@ -41,6 +43,8 @@ public sealed interface StoreSpec {
                 s3.optionalText("credentialsSecret"),
                 s3.optionalPath("credentialsDir"),
                 s3.optionalText("caSecret"),
-                s3.optionalPath("caFile"));
+                s3.optionalPath("caFile"),
+                s3.optionalText("encryption"),
+                s3.optionalText("kmsKeyId"));
     }
 }

@@ -87,6 +87,11 @@ public final class Task {
         return fields.has("slots") ? Optional.of(fields.slots("slots")) : Optional.empty();
     }
 
+    /** True if another mover has checked the backup. The servers may then lack this mover's user at first. */
+    public boolean checked() {
+        return fields.optionalFlag("checked").orElse(false);
+    }
+
     /** Returns the server to import from. */
     public Source source() {
         return Source.of(fields.object("source"));

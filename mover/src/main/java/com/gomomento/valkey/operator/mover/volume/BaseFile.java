@@ -22,6 +22,9 @@ final class BaseFile {
     private static final int INTEGER = 0xC0;
     private static final int LONGEST_EMPTY = 4096;
 
+    /** Valkey 9.2 packs a whole snapshot with {@code rdbcompression lz4} or {@code zstd}. Only a server can check such a file. */
+    private static final String PACKED = "VCS";
+
     private BaseFile() {}
 
     /** Throws if the file does not begin and end like a base. With {@code aof-use-rdb-preamble no}, a base consists of commands. */
@@ -32,7 +35,7 @@ final class BaseFile {
             whole = base.bytes() >= HEADER + TRAILER && (base.read(base.bytes() - TRAILER, 1)[0] & 0xFF) == END;
         } else if (head.startsWith("*") || head.startsWith("#")) {
             whole = base.read(base.bytes() - 1, 1)[0] == '\n';
-        } else if (head.isEmpty() && base.name().endsWith(".aof")) {
+        } else if (head.startsWith(PACKED) || (head.isEmpty() && base.name().endsWith(".aof"))) {
             whole = true;
         } else {
             throw new Damage(base.name() + " is wrong at byte 0");
@@ -49,7 +52,9 @@ final class BaseFile {
         }
         String text = new String(base.read(0, LONGEST_EMPTY), StandardCharsets.ISO_8859_1);
         if (!isSnapshot(text)) {
-            return text.isEmpty() || (text.startsWith("#") && text.indexOf('\n') == text.length() - 1);
+            return text.isEmpty()
+                    || text.startsWith(PACKED)
+                    || (text.startsWith("#") && text.indexOf('\n') == text.length() - 1);
         }
         int at = HEADER;
         while (at < text.length() && text.charAt(at) == PROPERTY) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,22 +13,30 @@ class ProgressTest {
     private final Progress progress = new Progress(lines::add);
 
     @Test
-    void aReportComesWithANewPhaseOrWithATickAfterAChange() {
+    void aReportComesWithANewPhaseAndWithEachTick() {
         progress.phase(Progress.Phase.COPYING);
-        progress.tick();
         progress.add(2, 30);
         assertThat(lines).hasSize(1);
         progress.tick();
+        progress.tick();
         assertThat(lines)
-                .hasSize(2)
+                .hasSize(3)
                 .last()
-                .isEqualTo("{\"state\":\"Running\",\"phase\":\"Copying\",\"keys\":2,\"bytes\":30}");
+                .isEqualTo("{\"state\":\"Running\",\"phase\":\"Copying\",\"keys\":2,\"bytes\":30,\"seconds\":1}");
         progress.phase(Progress.Phase.FOLLOWING);
         for (int second = 0; second < 10; second++) {
             progress.add(1, 1);
             progress.tick();
         }
-        assertThat(lines).hasSize(5);
+        assertThat(lines).hasSize(6);
+    }
+
+    /** The operator opens the cluster on that promise. */
+    @Test
+    void nothingIsDeletedAfterAFinalReportHasSaidSo() {
+        progress.clean(true);
+        assertThat(progress.finish(Progress.Outcome.FAILED)).contains("\"clean\":true");
+        assertThatThrownBy(progress::beginDeleting).isInstanceOf(Failure.class);
     }
 
     /** Kubernetes would cut a longer one, which would be no JSON. */

@@ -90,6 +90,8 @@ class ReadTest {
         assertDamaged("appendonly.aof.manifest is wrong at byte 0");
         disk.withLog(2, SET).with(base(2), FULL_BASE.substring(0, 30));
         assertDamaged("appendonly.aof.2.base.rdb is cut off at byte 30");
+        disk.with(base(2), "VCS\1\1 packed by Valkey 9.2");
+        assertThat(disk.read().state()).isEqualTo(State.COMPLETE);
         disk.with(base(2), "\0".repeat(50));
         assertDamaged("appendonly.aof.2.base.rdb is wrong at byte 0");
         Files.delete(disk.withLog(2, SET).path(increment(2)));

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
@@ -112,6 +114,25 @@ class CompanyStoresIT {
                         .listObjectVersions(list -> list.bucket("locked").prefix(file))
                         .versions())
                 .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AES256,", "aws:kms,backups"})
+    void eachUploadAsksForTheEncryptionThatABucketDemands(String algorithm, String key) {
+        String bucket = key == null ? "sse-s3" : "sse-kms";
+        secure.client().createBucket(create -> create.bucket(bucket));
+        ObjectNode store = secure.toTask(bucket);
+        store.withObjectProperty("s3").put("encryption", algorithm).put("kmsKeyId", key);
+
+        assertEnded(Mover.run(scratch, cluster.backupTask(store, "nightly", ID)), "Completed");
+
+        assertThat(secure.client().listObjectsV2(list -> list.bucket(bucket)).contents())
+                .hasSize(2)
+                .allSatisfy(file -> assertThat(secure.client()
+                                .headObject(head -> head.bucket(bucket).key(file.key()))
+                                .serverSideEncryptionAsString())
+                        .isEqualTo(algorithm));
+        assertEnded(Restores.run(Restores.ofBackup(cluster, scratch, "nightly").set("store", store)), "Completed");
     }
 
     @Test

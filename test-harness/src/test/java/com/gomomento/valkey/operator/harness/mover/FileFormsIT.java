@@ -79,13 +79,22 @@ class FileFormsIT {
         }
         MoverCluster target = ground.standalone();
 
+        client.call("SET deleted-since 1");
+        Restores.save(source.primaries().getFirst(), folder.resolve("export/0.rdb.bak"));
+        for (String stray : List.of("._0.rdb", "temp-17.rdb", "temp-rewriteaof-bg-17.aof", ".DS_Store")) {
+            ground.write("export/" + stray, "no dump");
+        }
         for (String item : List.of("export", "./export/", "export/*.rdb")) {
             JsonNode report = assertEnds(ofFiles(target, folder, item), "Completed");
             assertThat(report.path("keys").asInt()).isEqualTo(300);
-            assertThat(report.has("message")).isFalse();
+            assertThat(report.path("message").asText()).contains("stands for 0.rdb, 1.rdb, 2.rdb, and not for ");
         }
+        gzip("export/2.rdb.GZ", Files.readAllBytes(folder.resolve("export/2.rdb")));
+        assertEnds(ofFiles(target, folder, "export"), "Refused", "has 2.rdb and 2.rdb.GZ");
+        Files.delete(folder.resolve("export/2.rdb"));
+        assertEnds(ofFiles(target, folder, "export"), "Completed", "1.rdb, 2.rdb.GZ, and not for 0.rdb.bak");
         assertEnds(
-                ofFiles(target, folder, "export/0.rdb", "export/2.rdb"),
+                ofFiles(target, folder, "export/0.rdb", "export/2.rdb.GZ"),
                 "Completed",
                 "the file of a shard may be missing");
         assertEnds(ofFiles(target, folder, "export/*.gz"), "Refused", "does not exist");

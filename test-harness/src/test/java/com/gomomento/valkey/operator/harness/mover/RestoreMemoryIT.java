@@ -94,12 +94,52 @@ class RestoreMemoryIT {
         Mover.assertEnded(Mover.run(store, cluster.backupTask(Mover.volume(store), "small", "1")), "Completed");
         long used = Long.parseLong(MoverCluster.info(server).find("used_memory").orElseThrow());
 
-        // The backup has given the server a replication backlog of 10 MiB, which the restore fills.
-        ok(server, "CONFIG", "SET", "maxmemory", Long.toString(used * 110 / 100 + (10 << 20)));
+        ok(server, "CONFIG", "SET", "maxmemory", Long.toString(used * 80 / 100));
         assertEnds(Restores.check(cluster, store, "small"), "Refused", "does not fit");
-        ok(server, "CONFIG", "SET", "maxmemory", Long.toString(used * 110 / 100 + (14 << 20)));
-        assertEnds(Restores.check(cluster, store, "small"), "Completed");
-        assertEnds(Restores.ofBackup(cluster, store, "small"), "Completed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V9_1, noeviction, 100", "V8_1, noeviction, 10", "V9_1, volatile-lru, 1000"})
+    void aFullQueueGoesBackIntoItsServer(Release release, String policy, String bytes) {
+        MoverCluster cluster = limited(release, "24mb", policy);
+        ValkeyServer server = cluster.primaries().getFirst();
+        String script =
+                "for n = 1, 200 do redis.call('SET', ARGV[1] .. ':' .. n, string.rep('x', ARGV[2])) end return 'OK'";
+        for (int round = 0; MoverCluster.info(server).is("total_error_replies", "0"); round++) {
+            server.call("EVAL", script, "0", Integer.toString(round), bytes);
+        }
+        long keys = keys(cluster.primaries());
+        Mover.assertEnded(Mover.run(store, cluster.backupTask(Mover.volume(store), "full", "1")), "Completed");
+
+        assertEnds(Restores.check(cluster, store, "full"), "Completed");
+        assertEnds(Restores.ofBackup(cluster, store, "full").put("checked", true), "Completed");
+        assertEnds(Restores.ofBackup(cluster, store, "full"), "Completed");
+
+        assertThat(keys(cluster.primaries())).isEqualTo(keys);
+        assertThat(MoverCluster.info(server).find("maxmemory")).contains(Integer.toString(24 << 20));
+        ok(server, "CONFIG", "SET", "maxmemory", "21mb");
+        assertEnds(Restores.check(cluster, store, "full"), "Refused", "does not fit");
+    }
+
+    /** The server would have room if it could evict 1 % of the keys, but they have no TTL. */
+    @Test
+    void onlyKeysThatThePolicyCanEvictAreForgiven() {
+        MoverCluster cluster = limited(Release.V9_1, "64mb", "volatile-lru");
+        ValkeyServer server = cluster.primaries().getFirst();
+        ok(server, "EVAL", "for n = 1, 30000 do redis.call('SET', n, string.rep('x', 1000)) end return 'OK'", "0");
+        Mover.assertEnded(Mover.run(store, cluster.backupTask(Mover.volume(store), "lasting", "1")), "Completed");
+        long used = Long.parseLong(MoverCluster.info(server).find("used_memory").orElseThrow());
+
+        for (int percent = 90; percent <= 140; percent += 10) {
+            ok(server, "CONFIG", "SET", "maxmemory", Long.toString(used * percent / 100));
+            String state = Restores.run(Restores.check(cluster, store, "lasting"))
+                    .path("state")
+                    .asText();
+            assertThat(state).isEqualTo(percent < 100 ? "Refused" : "Completed");
+            if (state.equals("Completed")) {
+                assertEnds(Restores.ofBackup(cluster, store, "lasting").put("checked", true), "Completed");
+            }
+        }
     }
 
     @Test

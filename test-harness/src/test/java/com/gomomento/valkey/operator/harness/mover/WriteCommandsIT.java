@@ -88,7 +88,8 @@ class WriteCommandsIT {
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
         for (int i = 0; i < examples.size(); i++) {
-            List<String> commands = run(server, KEYS + ";" + examples.get(i), i + ":");
+            // The second time, many commands have no effect. A source may replicate them all the same.
+            List<String> commands = run(server, KEYS + ";" + examples.get(i) + ";" + examples.get(i), i + ":");
             commands.forEach(command -> accepted.addAll(optionsOf(command)));
             while (!running.isDone() && server.call("WAIT", "1", "20").number() == 0) {
                 Thread.onSpinWait();

@@ -107,6 +107,12 @@ spec:
                           type: object
                           description: The Secret with the endpoint's CA.
                           properties: *secretName
+                        encryption:
+                          type: object
+                          description: The server-side encryption that the uploads asked for.
+                          properties:
+                            algorithm: {type: string, description: The value of the header x-amz-server-side-encryption.}
+                            kmsKeyID: {type: string, description: The KMS key.}
                     volume:
                       type: object
                       description: A PersistentVolumeClaim.

@@ -967,6 +967,27 @@ spec:
                               description: A Secret with the key ca.crt, for an endpoint whose certificate comes from a private CA.
                               required: [name]
                               properties: *secretName
+                            encryption:
+                              type: object
+                              description: >-
+                                Asks for server-side encryption with each upload, as the policies of some buckets demand. If it is not
+                                set, the bucket's default applies. A restore does not need it.
+                              required: [algorithm]
+                              x-kubernetes-validations:
+                                - rule: "!has(self.kmsKeyID) || self.algorithm != 'AES256'"
+                                  message: kmsKeyID is set with the algorithm AES256, allowed with it are aws:kms and aws:kms:dsse
+                              properties:
+                                algorithm:
+                                  type: string
+                                  description: The value of the header x-amz-server-side-encryption.
+                                  enum: [AES256, "aws:kms", "aws:kms:dsse"]
+                                kmsKeyID:
+                                  type: string
+                                  description: >-
+                                    ID, ARN or alias of the KMS key. If it is not set, the store chooses the key. Up to 2048 characters.
+                                    Example: alias/backups
+                                  maxLength: 2048
+                                  pattern: ^[!-~]+$
                         volume:
                           type: object
                           description: A PersistentVolumeClaim. Each backup is a folder on it.
@@ -1573,8 +1594,8 @@ spec:
                     state:
                       type: string
                       description: >-
-                        The state in one word. The cluster is closed to clients while it is Restoring. A request that has Failed has changed
-                        no data.
+                        The state in one word. Clients can only read while it is BackingUp, and the cluster is closed to them while it is
+                        Restoring. A request that has Failed has changed no data.
                       enum: [Checking, BackingUp, Restoring, Completed, Failed]
                     message:
                       type: string
@@ -1592,7 +1613,17 @@ spec:
                     failures:
                       type: integer
                       format: int32
-                      description: Number of movers that have failed to check the backup.
+                      description: Number of movers that have failed in the present state.
+                    attempt:
+                      type: integer
+                      format: int32
+                      description: For the operator. It numbers the movers that were to replace the data.
+                    inputs:
+                      type: string
+                      description: For the operator. It shows whether a primary has changed since that mover was ordered.
+                    started:
+                      type: boolean
+                      description: For the operator. It is true once the pod of that mover was seen.
                 restore:
                   type: object
                   description: >-

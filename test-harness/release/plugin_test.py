@@ -96,6 +96,13 @@ class Plugin(unittest.TestCase):
     def test_restore_asks_for_nothing_unless_it_is_confirmed_and_can_work(self) -> None:
         said = self.run_plugin("restore", "orders", "monday", fails="nothing was changed")
         self.assertEqual("This replaces all data of shop/orders with backup monday.", said[0])
+        self.assertIn("for about 20 s for each GB. Reads and writes get NOPERM.", said[3])
+        (self.folder / "backups").write_text(json.dumps({"items": [
+            backup("monday", {"takenAt": "1", "keys": 3, "bytes": 9 * 10**9}), backup("tuesday", {"takenAt": "2", "bytes": 10**9}),
+            backup("wednesday", {"takenAt": "3", "bytes": 1}, "other")]}))
+        said = self.run_plugin("restore", "orders", "monday", fails="nothing was changed")
+        self.assertIn("backed up, for about 25 s. Clients can read", said[2])
+        self.assertIn("replaced, for about 3 min.", said[3])
         self.run_plugin("restore", "orders", "--yes", fails="which backup?")
         self.run_plugin("restore", "orders", "mon day", "--yes", fails="which backup?")
         self.given(STORE | {"paused": True}, {})

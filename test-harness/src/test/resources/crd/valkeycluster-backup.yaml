@@ -14,6 +14,7 @@ accepted:
             pathStyle: true
             credentialsSecretRef: {name: s3}
             caSecretRef: {name: ca}
+            encryption: {algorithm: "aws:kms", kmsKeyID: alias/backups}
         serviceAccountName: backups
         schedule: 0 3 * * *
         timeZone: Europe/Berlin
@@ -32,6 +33,9 @@ accepted:
   - spec: {mover: {podAnnotations: {gke-gcsfuse/volumes: "true"}}}
     stored: {mover: {podAnnotations: {gke-gcsfuse/volumes: "true"}}}
 refused:
+  - spec: {backup: {store: {s3: {bucket: b, encryption: {algorithm: AES256, kmsKeyID: alias/backups}}}}}
+    field: spec.backup.store.s3.encryption
+    because: kmsKeyID is set with the algorithm AES256, allowed with it are aws:kms and aws:kms:dsse
   - spec: {mover: {podAnnotations: {valkey.gomomento.com/task: x}}}
     field: spec.mover.podAnnotations
     because: podAnnotations has 'valkey.gomomento.com/task', but the prefix valkey.gomomento.com/ is reserved for the operator

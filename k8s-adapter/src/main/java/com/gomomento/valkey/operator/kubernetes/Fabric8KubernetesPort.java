@@ -24,6 +24,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
+import com.gomomento.valkey.operator.kubernetes.cache.SilentNodes;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.cache.UncachedLists;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
@@ -107,9 +108,10 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.load = new KubernetesLoadPort(api, mirror, observer, events);
         this.rollouts = new KubernetesRolloutPort(api, mirror);
         this.moverImage = new MoverImage(api);
-        this.backups = new BackupWriter(api, mirror, writer, moverImage);
+        SilentNodes silentNodes = new SilentNodes();
+        this.backups = new BackupWriter(api, mirror, writer, moverImage, silentNodes);
         this.objects = new ObjectWriter(writer, parallel, clock);
-        this.backupViews = new BackupViews(api, mirror, watches);
+        this.backupViews = new BackupViews(api, mirror, watches, silentNodes);
         this.volumes = new VolumeWriter(api, mirror, writer, moverImage);
         this.snapshots = new Snapshots(
                 api,

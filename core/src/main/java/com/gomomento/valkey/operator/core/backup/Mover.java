@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param sources the members from which it takes snapshots
  * @param deadline until when it may run on, if it is being deleted
  * @param cutOver true if it was told to cut over
+ * @param silent true if it has given no sign of life for seconds, while other pods have. Its Kubernetes node is probably dead.
  */
 public record Mover(
         MoverUser user,
@@ -23,7 +24,8 @@ public record Mover(
         Instant createdAt,
         Optional<Instant> deadline,
         boolean cutOver,
-        MoverReport report) {
+        MoverReport report,
+        boolean silent) {
     /** An image is pulled and a volume is attached within this time. */
     private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
@@ -32,9 +34,27 @@ public record Mover(
         sources = List.copyOf(sources);
     }
 
+    /** Creates a mover that is not silent. */
+    public Mover(
+            MoverUser user,
+            String uid,
+            String token,
+            List<NodeName> sources,
+            Instant createdAt,
+            Optional<Instant> deadline,
+            boolean cutOver,
+            MoverReport report) {
+        this(user, uid, token, sources, createdAt, deadline, cutOver, report, false);
+    }
+
+    /** Returns a copy that is silent. */
+    public Mover fallenSilent() {
+        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, report, true);
+    }
+
     /** Returns a copy with a newer report. */
     public Mover with(MoverReport newer) {
-        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, newer);
+        return new Mover(user, uid, token, sources, createdAt, deadline, cutOver, newer, silent);
     }
 
     /** True if it has started, and is neither done nor told to end. */
@@ -42,10 +62,14 @@ public record Mover(
         return deadline.isEmpty() && report.stage() != MoverReport.Stage.STARTING && !report.isFinal();
     }
 
-    /** Returns its last report, or a failure if its pod was deleted or has not started in time. */
+    /** Returns its last report, or a failure if it is silent, or its pod was deleted or has not started in time. */
     public MoverReport reportAt(Instant now) {
         if (report.isFinal()) {
             return report;
+        }
+        if (silent) {
+            return MoverReport.of(
+                    MoverReport.Stage.FAILED, "the mover has fallen silent, so its Kubernetes node may be dead");
         }
         if (deadline.isPresent()) {
             return MoverReport.of(MoverReport.Stage.FAILED, "the mover's pod was deleted");

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * What a mover last said, or what Kubernetes says of its pod.
  *
- * @param clean true if a backup that failed has left nothing in the store
+ * @param clean true if a backup that failed has left nothing in the store, or if a checked restore has failed before it deleted a key
  * @param backup the name of the backup that a restore reads, once the mover has found it
  */
 public record MoverReport(Stage stage, String message, Progress progress, boolean clean, Optional<String> backup) {

@@ -46,13 +46,32 @@ public record MoverTask(String token, Job job, Optional<Servers> servers, Option
      * @param name of the backup; empty for plain files
      * @param id the UID of its ValkeyBackup, if that is known
      * @param slots the lost slots to refill. If it is empty, all keys of the cluster are replaced.
+     * @param checked true if another mover has checked the backup. This one reads it only once. It may start while the servers lack its
+     *     user, and then waits for that user.
      */
     public record Restore(
-            Store store, Optional<String> name, Optional<String> id, List<String> files, SlotSet slots, Extent extent)
+            Store store,
+            Optional<String> name,
+            Optional<String> id,
+            List<String> files,
+            SlotSet slots,
+            Extent extent,
+            boolean checked)
             implements Job {
         /** Copies the list. */
         public Restore {
             files = List.copyOf(files);
+        }
+
+        /** Creates a job for files that no mover has checked. */
+        public Restore(
+                Store store,
+                Optional<String> name,
+                Optional<String> id,
+                List<String> files,
+                SlotSet slots,
+                Extent extent) {
+            this(store, name, id, files, slots, extent, false);
         }
 
         /** Creates a restore that copies the keys. */

@@ -22,7 +22,7 @@ public enum MoverUser {
      */
     public static final String REFILL_RIGHTS =
             "resetkeys resetchannels ~* -@all +restore +select +wait +info +cluster|nodes +config|get"
-                    + " +module|list +function|load +client|no-evict"
+                    + " +config|set +module|list +function|load +client|no-evict"
                     + " (~{*}mover-scratch:* -@all +@hash +@set +@sortedset +@list +@stream +setrange +pexpire +pexpireat +persist +unlink)"
                     + " (~{*}mover-scratch:* %W~* -@all +renamenx)";
 

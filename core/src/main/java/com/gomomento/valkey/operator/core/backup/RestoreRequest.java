@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param latest the time of the latest request so far. No request up to this time is accepted again.
  * @param undoBackup the ValkeyBackup for the present data, once the check has passed
  * @param checked a digest of the backup and the servers for which the check has passed
- * @param failures how many movers have failed to check the backup
+ * @param failures how many movers have failed in the present state
+ * @param attempt the mover that is to replace the data. It starts before the cluster is closed.
  */
 public record RestoreRequest(
         String text,
@@ -19,7 +20,20 @@ public record RestoreRequest(
         Optional<Instant> latest,
         Optional<String> undoBackup,
         String checked,
-        int failures) {
+        int failures,
+        Attempt attempt) {
+
+    /** Creates a request for which no mover was ever to replace the data. */
+    public RestoreRequest(
+            String text,
+            State state,
+            String message,
+            Optional<Instant> latest,
+            Optional<String> undoBackup,
+            String checked,
+            int failures) {
+        this(text, state, message, latest, undoBackup, checked, failures, new Attempt(0, "", false));
+    }
     /** The annotation of a ValkeyCluster that asks for the restore. Its value is {@code BACKUP CLUSTER-UID TIME}. */
     public static final String ANNOTATION = "valkey.gomomento.com/restore";
 
@@ -27,14 +41,23 @@ public record RestoreRequest(
     public enum State {
         /** A mover reads the backup. */
         CHECKING,
-        /** The present data is backed up. */
+        /** Clients can only read. The present data is backed up, and then the mover for the restore starts. */
         BACKING_UP,
-        /** The cluster is closed, and the request can't be withdrawn any more. {@link Fill} has the progress. */
+        /** The cluster is closed, and the mover may delete its keys. {@link Fill} has the progress. */
         RESTORING,
         COMPLETED,
         /** It has ended, and has changed no data. */
         FAILED
     }
+
+    /**
+     * What becomes the first {@link Fill.Attempt} of the restore.
+     *
+     * @param number later requests and fills go on from it, so that the mover of a withdrawn request never gets a valid password
+     * @param inputs empty until a mover is to start
+     * @param started true once that mover's pod was seen
+     */
+    public record Attempt(int number, String inputs, boolean started) {}
 
     /** Returns the name of the backup in a value of {@link #ANNOTATION}. */
     public static String backupIn(String text) {
@@ -51,8 +74,23 @@ public record RestoreRequest(
         return state == State.CHECKING || state == State.BACKING_UP;
     }
 
+    /** True while clients may only read, because the present data is backed up. */
+    public boolean isReadOnly() {
+        return state == State.BACKING_UP;
+    }
+
     /** Returns a copy in this state. */
     public RestoreRequest in(State next, String words) {
-        return new RestoreRequest(text, next, words, latest, undoBackup, checked, failures);
+        return new RestoreRequest(text, next, words, latest, undoBackup, checked, failures, attempt);
+    }
+
+    /** Returns a copy with what a check has found, and with the name for the backup of the present data. */
+    public RestoreRequest afterCheck(String digest, Optional<String> undo, int failed) {
+        return new RestoreRequest(text, state, message, latest, undo, digest, failed, attempt);
+    }
+
+    /** Returns a copy with another attempt. */
+    public RestoreRequest with(Attempt other, int failed) {
+        return new RestoreRequest(text, state, message, latest, undoBackup, checked, failed, other);
     }
 }

@@ -17,6 +17,7 @@ public record Store(Place place, Optional<String> serviceAccountName) {
      * @param prefix without a slash at either end; may be empty
      * @param pathStyle empty for path style with an endpoint only
      * @param credentialsSecret empty if the credentials come from the service account
+     * @param encryption empty if the bucket's default applies
      */
     public record S3(
             String bucket,
@@ -25,8 +26,33 @@ public record Store(Place place, Optional<String> serviceAccountName) {
             Optional<String> region,
             Optional<Boolean> pathStyle,
             Optional<String> credentialsSecret,
-            Optional<String> caSecret)
-            implements Place {}
+            Optional<String> caSecret,
+            Optional<Encryption> encryption)
+            implements Place {
+
+        /** Creates a bucket whose own default of encryption applies. */
+        public S3(
+                String bucket,
+                String prefix,
+                Optional<String> endpoint,
+                Optional<String> region,
+                Optional<Boolean> pathStyle,
+                Optional<String> credentialsSecret,
+                Optional<String> caSecret) {
+            this(bucket, prefix, endpoint, region, pathStyle, credentialsSecret, caSecret, Optional.empty());
+        }
+
+        private S3 at(String otherPrefix) {
+            return new S3(bucket, otherPrefix, endpoint, region, pathStyle, credentialsSecret, caSecret, encryption);
+        }
+    }
+
+    /**
+     * The server-side encryption that each upload asks for. Reading needs none of it.
+     *
+     * @param algorithm the value of the header {@code x-amz-server-side-encryption}
+     */
+    public record Encryption(String algorithm, Optional<String> kmsKeyId) {}
 
     /** A PersistentVolumeClaim in the cluster's namespace. */
     public record Volume(String claimName) implements Place {}
@@ -42,6 +68,13 @@ public record Store(Place place, Optional<String> serviceAccountName) {
     /** True if both hold the same files, whatever their credentials are. */
     public boolean isSamePlace(Store other) {
         return location("").equals(other.location("")) && endpoint().equals(other.endpoint());
+    }
+
+    /** Returns this store with the credentials of another; empty unless both are in one bucket or on one volume. */
+    public Optional<Store> reachedLike(Store other) {
+        Place mine =
+                place instanceof S3 kept && other.place instanceof S3 newer ? newer.at(kept.prefix()) : other.place;
+        return Optional.of(new Store(mine, other.serviceAccountName)).filter(this::isSamePlace);
     }
 
     private Optional<String> endpoint() {

@@ -44,6 +44,14 @@ public record ServerVersion(int major, int minor, int patch) implements Comparab
         return major + "." + minor;
     }
 
+    /**
+     * Returns the oldest version that is known to read this one's data. Valkey 8.0 and 8.1 share a format, and so do 9.0 and 9.1. Valkey 9.2 has
+     * a new one, so each later minor version counts as having its own.
+     */
+    public ServerVersion oldestReader() {
+        return new ServerVersion(major, major < 8 || (major <= 9 && minor <= 1) ? 0 : minor, 0);
+    }
+
     @Override
     public int compareTo(ServerVersion other) {
         return ORDER.compare(this, other);

@@ -308,7 +308,7 @@ public final class Guards {
 
     /**
      * True if a server can take keys that another one sends key by key. Keys travel in the format of the sender's data files.
-     * Each major release has its own, and an older one can't read it.
+     * An older release can't read the format of a newer one.
      */
     public static boolean canRead(Reachable receiver, Reachable sender) {
         return canRead(ServerVersion.parse(receiver.version()), ServerVersion.parse(sender.version()));
@@ -316,7 +316,7 @@ public final class Guards {
 
     /** Like {@link #canRead(Reachable, Reachable)}, by the releases that they run. */
     public static boolean canRead(ServerVersion receiver, ServerVersion sender) {
-        return receiver.major() >= sender.major();
+        return receiver.compareTo(sender.oldestReader()) >= 0;
     }
 
     private static Verdict close(ValkeyAction.CloseSlots action, Reachable now) {

@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSizes;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.backup.RestoreRequestRule;
-import com.gomomento.valkey.operator.core.plan.backup.UndoBackup;
 import com.gomomento.valkey.operator.core.plan.config.UnprovenSpec;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.OrphanedSlots;
@@ -122,7 +121,6 @@ final class NextLedger {
                 .with(SlowSyncs.SYNCS, SlowSyncs.syncs(situation))
                 .with(VolumeHealth.SLOW_FSYNCS, VolumeHealth.slowFsyncs(situation))
                 .with(TimeLeft.RESHARDING, TimeLeft.resharding(situation, draft))
-                .with(UndoBackup.AT_WORK, UndoBackup.atWork(situation))
                 .with(RestoreRequestRule.ADVANCED, RestoreRequestRule.advanced(situation))
                 .with(BrokenSidecars.FAILED_STARTS, BrokenSidecars.failedStarts(situation))
                 .with(BrokenSidecars.EXITS, BrokenSidecars.exits(situation))

@@ -3,8 +3,11 @@ package com.gomomento.valkey.operator.core.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
+import com.gomomento.valkey.operator.core.backup.BackupAction;
 import com.gomomento.valkey.operator.core.backup.BackupSpec;
+import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.Backups;
+import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
 import com.gomomento.valkey.operator.core.backup.MoverReport.Stage;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
@@ -13,13 +16,16 @@ import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest.State;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.plan.backup.StoreListing;
 import com.gomomento.valkey.operator.core.scene.Scene;
+import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +46,8 @@ class RestoreRequestTest {
         finishMover();
         assertThat(world.job(MoverTask.Take.class).backup().name()).startsWith("cache-before-restore-20261130-120000-");
         assertThat(status().unfinishedFill()).isEmpty();
-        assertThat(isAvailable()).isTrue();
+        assertThat(status().condition(ClusterStatus.AVAILABLE).orElseThrow().reason())
+                .isEqualTo("ReadOnly");
 
         finishMover();
 
@@ -50,7 +57,14 @@ class RestoreRequestTest {
                         Optional.of("nightly"),
                         Optional.of("uid-nightly"),
                         List.of(),
-                        SlotSet.EMPTY));
+                        SlotSet.EMPTY,
+                        MoverTask.Extent.COPY,
+                        true));
+        assertThat(status().unfinishedFill())
+                .as("until the mover has reached the store")
+                .isEmpty();
+        readyMover();
+        assertThat(request().state()).isEqualTo(State.RESTORING);
         assertThat(status().state()).isEqualTo(ClusterState.UPDATING);
         assertThat(isAvailable()).isFalse();
         finishMover();
@@ -89,12 +103,123 @@ class RestoreRequestTest {
     }
 
     @Test
-    void aBackupOfThePresentDataThatHasGrownOldIsNotEnough() {
+    void clientsWriteAgainAfterAMinuteWithoutAMover() {
         ask("nightly");
         finishMover();
-        world.report(Stage.COMPLETED, "");
-        world.pass(Duration.ofMinutes(30));
-        assertFails("which lacks the writes since");
+        finishMover();
+        world.pass(Duration.ofSeconds(61));
+
+        assertFails("clients could not write for a minute");
+    }
+
+    @Test
+    void clientsKeepWritingWhileAnEarlierBackupRuns() {
+        ask("nightly");
+        world.add("hourly", world.scene.now, BackupStatus.NEW);
+        finishMover();
+
+        assertThat(request().message()).endsWith("once ValkeyBackup hourly is over");
+        assertThat(isAvailable()).isTrue();
+        finishMover();
+        assertThat(request().state()).isEqualTo(State.BACKING_UP);
+    }
+
+    @Test
+    void thePresentDataIsBackedUpOnlyOnceNoServerTakesWrites() {
+        ask("nightly");
+        world.usersAreInForce = false;
+        finishMover();
+
+        assertThat(request().state()).isEqualTo(State.BACKING_UP);
+        assertThat(world.movers).isEmpty();
+    }
+
+    @Test
+    void aStoreThatStopsAnsweringEndsTheRequestBeforeTheClusterIsClosed() {
+        ask("nightly");
+        finishMover();
+        finishMover();
+        for (int i = 0; i < 2; i++) {
+            world.report(Stage.FAILED, "the store does not answer");
+            world.steps(4);
+        }
+
+        assertFails("the store does not answer");
+    }
+
+    @Test
+    void theClusterOpensAgainIfTheMoverFailsBeforeItDeletesAKey() {
+        close("nightly");
+        world.report(new MoverReport(Stage.FAILED, "the store does not answer", MoverReport.Progress.NONE, true));
+
+        assertFails("the store does not answer");
+    }
+
+    @Test
+    void aLaterMoverProvesNothingAboutTheFirst() {
+        close("nightly");
+        world.report(Stage.FAILED, "the mover was killed");
+        world.steps(10);
+        world.report(new MoverReport(Stage.FAILED, "the store does not answer", MoverReport.Progress.NONE, true));
+        world.steps(3);
+
+        assertThat(request().state()).isEqualTo(State.RESTORING);
+    }
+
+    @Test
+    void theMoverOfAWithdrawnRequestNeverGetsAValidPassword() {
+        ask("nightly");
+        finishMover();
+        finishMover();
+        MoverTask withdrawn = world.tasks.getLast();
+        world.annotations.clear();
+        assertFails("was removed or changed");
+
+        close("nightly");
+
+        assertThat(world.tasks.getLast().servers().orElseThrow().password())
+                .isNotEqualTo(withdrawn.servers().orElseThrow().password());
+    }
+
+    @Test
+    void aSilentMoverIsReplacedWithoutWaitingForItsKubelet() {
+        close("nightly");
+        Mover silent = world.movers.getFirst().fallenSilent();
+        world.movers.set(0, silent);
+        world.steps(2);
+
+        assertThat(world.writes).containsExactly(new BackupAction.Stop(silent, true));
+        assertThat(status().message()).contains("has fallen silent");
+        world.steps(4);
+        assertThat(world.movers).singleElement().matches(mover -> !mover.token().equals(silent.token()));
+    }
+
+    @Test
+    void theMoverMayRaiseMaxmemoryWithinThePodsLimitUntilItEnds() {
+        long own = ServerConfig.maxmemory(world.scene.spec());
+        for (SceneNode node : world.scene.nodes) {
+            node.maxBytes = own;
+            node.keepPresentSpec();
+        }
+        close("nightly");
+        world.scene.node(0, 0).maxBytes = own + own / 10;
+        world.scene.node(1, 0).maxBytes = 2 * own;
+        assertThat(toldToHold(own)).containsExactly(world.scene.node(1, 0).name);
+
+        world.report(Stage.FAILED, "the mover was killed");
+        assertThat(toldToHold(own)).contains(world.scene.node(0, 0).name);
+    }
+
+    private List<NodeName> toldToHold(long maxmemory) {
+        return Stream.generate(world::step)
+                .limit(3)
+                .flatMap(plan -> plan.actions().stream())
+                .flatMap(action -> action instanceof ValkeyAction.SetDirectives set
+                                && Long.toString(maxmemory).equals(set.changes().get("maxmemory"))
+                        ? Stream.of(set.node())
+                        : Stream.empty())
+                .distinct()
+                .toList();
     }
 
     @Test
@@ -105,6 +230,7 @@ class RestoreRequestTest {
         world.pass(Duration.ofHours(3));
         world.step();
         finishMover();
+        readyMover();
 
         assertThat(request().state()).isEqualTo(State.RESTORING);
     }
@@ -145,7 +271,7 @@ class RestoreRequestTest {
         world.steps(5);
 
         assertThat(status().unfinishedFill()).isEmpty();
-        assertThat(request().message()).endsWith("once the cluster is neither paused nor Invalid");
+        assertThat(request().message()).startsWith("clients can only read until the cluster is no longer paused");
     }
 
     @Test
@@ -175,6 +301,7 @@ class RestoreRequestTest {
         world.step();
         finishMover();
         finishMover();
+        readyMover();
         assertThat(request().state()).isEqualTo(State.RESTORING);
     }
 
@@ -275,12 +402,18 @@ class RestoreRequestTest {
         ask(backup);
         finishMover();
         finishMover();
+        readyMover();
         assertThat(request().state()).isEqualTo(State.RESTORING);
+    }
+
+    private void readyMover() {
+        world.report(Stage.COPYING, "");
+        world.steps(2);
     }
 
     private void finishMover() {
         world.report(Stage.COMPLETED, "");
-        world.steps(7);
+        world.steps(8);
     }
 
     private void assertFails(String words) {

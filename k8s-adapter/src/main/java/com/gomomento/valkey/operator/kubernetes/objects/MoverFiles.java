@@ -98,6 +98,9 @@ final class MoverFiles {
         } else {
             json.put("files", restore.files());
         }
+        if (restore.checked()) {
+            json.put("checked", true);
+        }
         if (!restore.slots().isEmpty()) {
             json.put("slots", restore.slots().toString());
         }
@@ -145,6 +148,10 @@ final class MoverFiles {
                 s3.pathStyle().ifPresent(style -> fields.put("pathStyle", style));
                 s3.endpoint().ifPresent(endpoint -> fields.put("endpoint", endpoint));
                 s3.region().ifPresent(region -> fields.put("region", region));
+                s3.encryption().ifPresent(encryption -> {
+                    fields.put("encryption", encryption.algorithm());
+                    encryption.kmsKeyId().ifPresent(key -> fields.put("kmsKeyId", key));
+                });
                 s3.credentialsSecret()
                         .ifPresent(name -> addCredentials(
                                 fields,

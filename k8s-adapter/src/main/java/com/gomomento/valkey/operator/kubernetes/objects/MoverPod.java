@@ -5,7 +5,6 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.Store;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
-import com.gomomento.valkey.operator.core.model.Placement;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.model.Toleration;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -66,6 +65,7 @@ public final class MoverPod {
      *
      * @param resources from {@link PodSizes}
      * @param fixedIds if false, the platform has to choose user and group, as OpenShift does
+     * @param avoids Kubernetes nodes that may be dead
      */
     public static Map<String, Object> pod(
             ClusterDeclaration owner,
@@ -73,7 +73,8 @@ public final class MoverPod {
             String image,
             Map<String, String> environment,
             Map<String, Object> resources,
-            boolean fixedIds) {
+            boolean fixedIds,
+            List<String> avoids) {
         MoverUser user = task.job().user();
         MoverFiles files = new MoverFiles(owner, task);
         files.mount("tmp", "emptyDir", Map.of(), false);
@@ -84,6 +85,8 @@ public final class MoverPod {
                 true);
 
         SortedMap<String, Object> spec = spec(owner, fixedIds);
+        // The zones of the servers do not apply, because a store's volume may be in another one.
+        spec.put("affinity", PodPlacement.affinityOfMover(avoids));
         spec.put("volumes", files.volumes());
         Map<String, Object> container = container(image, folder + "/task.json", resources, files);
         if (!environment.isEmpty()) {
@@ -156,8 +159,6 @@ public final class MoverPod {
         SortedMap<String, Object> spec = PodTemplate.baseSpec(GRACE_SECONDS);
         spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
         spec.put("nodeSelector", owner.nodeSelector());
-        // The zones of the servers do not apply, because a store's volume may be in another one.
-        spec.put("affinity", PodPlacement.affinityOfReader(Placement.ANYWHERE));
         spec.put("tolerations", PodTemplate.tolerations(Stream.concat(lostNode, owner.tolerations().stream())));
         PodTemplate.addOptions(spec, owner.podOptions());
         return spec;

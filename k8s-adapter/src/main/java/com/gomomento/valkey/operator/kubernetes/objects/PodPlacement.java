@@ -104,12 +104,7 @@ final class PodPlacement {
         labels.addAll(requirements(member.spec().placement()));
         term.put("matchExpressions", labels);
         if (!member.avoids().isEmpty()) {
-            // Kubernetes allows one value in each requirement on a field.
-            term.put(
-                    "matchFields",
-                    member.avoids().stream()
-                            .map(machine -> expression("metadata.name", "NotIn", List.of(machine)))
-                            .toList());
+            term.put("matchFields", noneOf(member.avoids()));
         }
         return term;
     }
@@ -145,6 +140,24 @@ final class PodPlacement {
                 new TreeMap<>(Map.of(REQUIRED, Map.of("nodeSelectorTerms", required), PREFERRED, preferred));
         terms.values().removeIf(List.of()::equals);
         return Map.of("nodeAffinity", terms);
+    }
+
+    /** A mover only prefers other Kubernetes nodes than {@code avoids}, because the store's volume may be tied to one of them. */
+    static Map<String, Object> affinityOfMover(List<String> avoids) {
+        Map<String, Object> terms = new TreeMap<>(Map.of(
+                REQUIRED,
+                Map.of("nodeSelectorTerms", List.of(Map.of("matchExpressions", requirements(Placement.ANYWHERE))))));
+        if (!avoids.isEmpty()) {
+            terms.put(PREFERRED, List.of(Map.of("weight", 100, "preference", Map.of("matchFields", noneOf(avoids)))));
+        }
+        return Map.of("nodeAffinity", terms);
+    }
+
+    /** Kubernetes allows one value in each requirement on a field. */
+    private static List<Map<String, Object>> noneOf(List<String> machines) {
+        return machines.stream()
+                .map(machine -> expression("metadata.name", "NotIn", List.of(machine)))
+                .toList();
     }
 
     private static Map<String, Object> apart(int weight, Map<String, Object> selector) {

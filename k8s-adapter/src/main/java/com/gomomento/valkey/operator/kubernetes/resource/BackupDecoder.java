@@ -116,7 +116,11 @@ final class BackupDecoder {
                         request.time("latest"),
                         request.text("undoBackup"),
                         request.text("checked").orElse(""),
-                        request.integer("failures").orElse(0)));
+                        request.integer("failures").orElse(0),
+                        new RestoreRequest.Attempt(
+                                request.integer("attempt").orElse(0),
+                                request.text("inputs").orElse(""),
+                                request.flag("started"))));
     }
 
     private static SlotSet slots(String text) {

@@ -92,6 +92,9 @@ public final class BackupEncoder {
         put(json, "undoBackup", request.undoBackup());
         put(json, "checked", text(request.checked()));
         put(json, "failures", positive(request.failures()));
+        put(json, "attempt", positive(request.attempt().number()));
+        put(json, "inputs", text(request.attempt().inputs()));
+        put(json, "started", Optional.of(request.attempt().started()).filter(Boolean::booleanValue));
         return json;
     }
 
@@ -158,9 +161,16 @@ public final class BackupEncoder {
                 put(json, "region", s3.region());
                 put(json, "credentialsSecretRef", s3.credentialsSecret().map(name -> Map.of("name", name)));
                 put(json, "caSecretRef", s3.caSecret().map(name -> Map.of("name", name)));
+                put(json, "encryption", s3.encryption().map(BackupEncoder::encryption));
                 yield Map.of("s3", json);
             }
         };
+    }
+
+    private static Map<String, Object> encryption(Store.Encryption encryption) {
+        Map<String, Object> json = new TreeMap<>(Map.of("algorithm", encryption.algorithm()));
+        put(json, "kmsKeyID", encryption.kmsKeyId());
+        return json;
     }
 
     private static Optional<String> text(String text) {

@@ -103,7 +103,12 @@ final class BackupFields {
                                 s3.text("region"),
                                 Optional.of(s3.flag("pathStyle")).filter(_ -> s3.has("pathStyle")),
                                 secret(s3, "credentialsSecretRef"),
-                                secret(s3, "caSecretRef"))
+                                secret(s3, "caSecretRef"),
+                                s3.object("encryption")
+                                        .text("algorithm")
+                                        .map(algorithm -> new Store.Encryption(
+                                                algorithm,
+                                                s3.object("encryption").text("kmsKeyID"))))
                         : new Store.Volume(claim.get()),
                 parent.text("serviceAccountName"));
     }

@@ -5,31 +5,37 @@ import com.gomomento.valkey.operator.core.backup.BackupView;
 import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverReport;
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
+import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.BackupPlanner;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
-import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.cache.SilentNodes;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
-import com.gomomento.valkey.operator.kubernetes.objects.MoverReader;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.PodTemplate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives a cluster its ValkeyBackups and movers. A mover has no access to Kubernetes, and the operator has none to the mover. So the
- * progress of a mover is the last line of its log, which a thread reads for as long as the mover runs. No step waits for a kubelet.
+ * Gives a cluster its ValkeyBackups and movers. A thread reads the {@link MoverLog} of each mover for as long as that runs, so no step waits for a
+ * kubelet.
  */
 public final class BackupViews implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** A restore keeps clients from writing until the first lines of its mover are read. */
+    private static final Duration POLL_AT_FIRST = Duration.ofMillis(250);
 
     /** An import may follow its source for days, and each new line is a write of the status. */
     private static final Duration POLL_WHILE_FOLLOWING = Duration.ofSeconds(5);
@@ -40,10 +46,12 @@ public final class BackupViews implements AutoCloseable {
     private final ApiServer api;
     private final Mirror mirror;
     private final Watches watches;
-    private final Map<String, MoverReport> lastLines = new ConcurrentHashMap<>();
+    private final SilentNodes silentNodes;
+    private final Map<String, MoverLog> logs = new ConcurrentHashMap<>();
     private final Map<String, Thread> readers = new ConcurrentHashMap<>();
 
-    public BackupViews(ApiServer api, Mirror mirror, Watches watches) {
+    public BackupViews(ApiServer api, Mirror mirror, Watches watches, SilentNodes silentNodes) {
+        this.silentNodes = silentNodes;
         this.api = api;
         this.mirror = mirror;
         this.watches = watches;
@@ -64,7 +72,7 @@ public final class BackupViews implements AutoCloseable {
         List<Mover> movers = mirror.movers.ownedBy(key.namespace(), cluster.uid()).stream()
                 .flatMap(pod ->
                         pod.value().mover().filter(mover -> pod.name().equals(Names.mover(key, mover.user()))).stream())
-                .map(mover -> withLastLine(mover, key))
+                .map(mover -> withLastLine(mover, cluster))
                 .toList();
         return view.withBackups(new BackupView(mirror.backupsOf(key), referred, movers, List.of(), requested));
     }
@@ -93,49 +101,56 @@ public final class BackupViews implements AutoCloseable {
         readers.values().forEach(Thread::interrupt);
     }
 
-    private Mover withLastLine(Mover mover, ClusterKey key) {
+    private Mover withLastLine(Mover mover, ClusterDeclaration cluster) {
         if (!mover.isAtWork()) {
             return mover;
         }
         readers.computeIfAbsent(
-                mover.uid(), _ -> Thread.ofVirtual().name("mover-log " + key).start(() -> read(mover, key)));
-        return mover.with(lastLines.getOrDefault(mover.uid(), mover.report()));
+                mover.uid(),
+                _ -> Thread.ofVirtual().name("mover-log " + cluster.key()).start(() -> follow(mover, cluster)));
+        Mover read =
+                Optional.ofNullable(logs.get(mover.uid())).map(MoverLog::mover).orElse(mover);
+        return (read.silent() ? mover.fallenSilent() : mover).with(read.report());
     }
 
-    private void read(Mover first, ClusterKey key) {
-        ObjectName pod = Names.mover(key, first.user());
-        String path =
-                ResourceKind.MOVER.path(pod) + "/log?tailLines=1&limitBytes=16384&container=" + MoverPod.CONTAINER;
+    private void follow(Mover first, ClusterDeclaration cluster) {
+        ObjectName pod = Names.mover(cluster.key(), first.user());
+        PodLogs pods = new PodLogs(cluster, first);
+        MoverLog log = new MoverLog(first, pods, System::nanoTime);
+        logs.put(first.uid(), log);
         try {
             long readAt = System.nanoTime() - POLL_WHILE_FOLLOWING.toNanos();
             for (Optional<Mover> mover = atWork(pod, first); mover.isPresent(); mover = atWork(pod, first)) {
-                MoverReport last = lastLines.getOrDefault(first.uid(), first.report());
-                if (!last.isFinal()
+                Mover last = log.mover();
+                if (!last.report().isFinal()
+                        && !last.silent()
                         && System.nanoTime() - readAt
-                                >= pause(mover.get(), last).toNanos()) {
+                                >= pause(mover.get(), last.report()).toNanos()) {
                     readAt = System.nanoTime();
-                    // A successor may have the pod's name by the time of the answer.
-                    line(api.get(path))
-                            .filter(line ->
-                                    !line.equals(last) && atWork(pod, first).isPresent())
-                            .ifPresent(line -> {
-                                lastLines.put(first.uid(), line);
-                                watches.wake(key, Watches.RELATED_UPDATED + ResourceKind.MOVER.reference(pod));
-                            });
+                    log.read();
+                    if (log.mover().silent()) {
+                        pods.node().ifPresent(silentNodes::add);
+                    }
+                    if (!log.mover().equals(last)) {
+                        watches.wake(cluster.key(), Watches.RELATED_UPDATED + ResourceKind.MOVER.reference(pod));
+                    }
                 }
                 Thread.sleep(POLL_IN_CUT_OVER);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            lastLines.remove(first.uid());
+            logs.remove(first.uid());
             readers.remove(first.uid());
         }
     }
 
     private static Duration pause(Mover mover, MoverReport last) {
-        boolean follows = last.stage() == MoverReport.Stage.FOLLOWING || last.stage() == MoverReport.Stage.CUTTING_OVER;
-        return !follows ? POLL : mover.cutOver() ? POLL_IN_CUT_OVER : POLL_WHILE_FOLLOWING;
+        if (last.stage() == MoverReport.Stage.FOLLOWING || last.stage() == MoverReport.Stage.CUTTING_OVER) {
+            return mover.cutOver() ? POLL_IN_CUT_OVER : POLL_WHILE_FOLLOWING;
+        }
+        boolean starts = last.equals(mover.report()) && mover.user() == MoverUser.RESTORE;
+        return starts ? POLL_AT_FIRST : POLL;
     }
 
     private Optional<Mover> atWork(ObjectName pod, Mover first) {
@@ -145,11 +160,43 @@ public final class BackupViews implements AutoCloseable {
                 .filter(mover -> mover.uid().equals(first.uid()) && mover.isAtWork());
     }
 
-    private static Optional<MoverReport> line(Answer answer) {
-        if (answer.forbidden()) {
-            return Optional.of(MoverReport.of(
-                    MoverReport.Stage.COPYING, "the progress is unknown, because the operator may not get pods/log"));
+    private final class PodLogs implements MoverLog.Logs {
+        private final ClusterDeclaration cluster;
+        private final Mover mover;
+        private final ObjectName pod;
+
+        PodLogs(ClusterDeclaration cluster, Mover mover) {
+            this.cluster = cluster;
+            this.mover = mover;
+            this.pod = Names.mover(cluster.key(), mover.user());
         }
-        return MoverReader.report(answer.body());
+
+        Optional<String> node() {
+            return api.get(ResourceKind.MOVER.path(pod)).body().at("spec").text("nodeName");
+        }
+
+        @Override
+        public Optional<byte[]> ofMover() {
+            // A successor may have the pod's name by the time of the answer.
+            return MoverLog.lastLine(api, pod, MoverPod.CONTAINER)
+                    .filter(_ -> atWork(pod, mover).isPresent());
+        }
+
+        @Override
+        public boolean ofOthers() {
+            Optional<String> node = node();
+            return mirror.pods.ownedBy(pod.namespace(), cluster.uid()).stream()
+                    .flatMap(server -> Mirror.readable(server.value()).stream())
+                    .filter(PodView::ready)
+                    .min(Comparator.comparing(server -> server.machine().equals(node)))
+                    .flatMap(server -> MoverLog.lastLine(
+                            api, new ObjectName(pod.namespace(), server.name().value()), PodTemplate.CONTAINER))
+                    .isPresent();
+        }
+
+        @Override
+        public boolean mayGiveUpNode() {
+            return node().filter(silentNodes.names()::contains).isEmpty();
+        }
     }
 }

@@ -11,6 +11,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.SilentNodes;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -36,9 +37,11 @@ public final class BackupWriter implements BackupPort {
     private final Mirror mirror;
     private final OwnedWriter writer;
     private final MoverImage image;
+    private final SilentNodes silentNodes;
     private volatile Map<String, String> environment = Map.of();
 
-    public BackupWriter(ApiServer api, Mirror mirror, OwnedWriter writer, MoverImage image) {
+    public BackupWriter(ApiServer api, Mirror mirror, OwnedWriter writer, MoverImage image, SilentNodes silentNodes) {
+        this.silentNodes = silentNodes;
         this.api = api;
         this.mirror = mirror;
         this.writer = writer;
@@ -176,7 +179,8 @@ public final class BackupWriter implements BackupPort {
                 owner,
                 Names.mover(owner.key(), user),
                 PodSizes.ofMover(task, owner.details().moverResources()),
-                (cluster, resources, fixedIds) -> MoverPod.pod(cluster, task, known, environment, resources, fixedIds));
+                (cluster, resources, fixedIds) ->
+                        MoverPod.pod(cluster, task, known, environment, resources, fixedIds, silentNodes.names()));
     }
 
     private static ObjectName name(ClusterKey cluster, Backup backup) {

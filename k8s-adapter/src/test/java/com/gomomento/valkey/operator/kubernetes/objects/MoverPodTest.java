@@ -23,7 +23,7 @@ class MoverPodTest {
         MoverTask.Job job = new MoverTask.Restore(
                 store, Optional.empty(), Optional.empty(), List.of(), SlotSet.EMPTY, MoverTask.Extent.LIST);
         return new KubeObject(MoverPod.pod(
-                owner, new MoverTask("token", job, Optional.empty()), "image", environment, Map.of(), true));
+                owner, new MoverTask("token", job, Optional.empty()), "image", environment, Map.of(), true, List.of()));
     }
 
     @Test

@@ -124,6 +124,14 @@ public record Backups(Scenario scenario) {
         return request;
     }
 
+    /** Waits until the request for a restore has this state. */
+    void awaitRequest(String state, ValkeyClusterHandle cluster) {
+        Patience.until(
+                LIMIT,
+                "the request to be " + state,
+                () -> status(cluster, "restoreRequest.state").equals(state));
+    }
+
     /** Waits until a request for a restore has ended. Returns false if it has failed. */
     public boolean awaitRestore(String request, ValkeyClusterHandle cluster) {
         return Patience.untilFound(

@@ -25,6 +25,9 @@ class InterruptedRestoreIT {
         String request = backups.askForRestore("good", cluster);
         Patience.until(
                 Backups.LIMIT, "the mover", () -> backups.mover("jobs-restore").isPresent());
+        // The mover would be done within a second.
+        jobs.call(jobs.primary().getStatus().getPodIP(), "CLIENT", "PAUSE", "60000", "WRITE");
+        backups.awaitRequest("Restoring", cluster);
         scenario.bench().machines().killAll();
         try {
             assertThat(backups.status(cluster, "restoreRequest.state")).isEqualTo("Restoring");

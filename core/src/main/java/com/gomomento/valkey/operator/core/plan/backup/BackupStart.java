@@ -18,6 +18,18 @@ final class BackupStart {
 
     /** Returns what a backup waits for, as a clause. {@code busy} says that this step changes the cluster. */
     static Optional<String> obstacle(Backup backup, Situation situation, boolean busy) {
+        return obstacle(situation, busy).or(() -> {
+            MoverShards shards = MoverShards.of(SlotSet.ALL, situation).orElseThrow();
+            return shards.sources().stream()
+                    .flatMap(source -> lackOfMemory(source, backup, situation).stream())
+                    .findFirst()
+                    .or(() -> shards.withoutUser(situation)
+                            .map(member -> "pod " + member.name() + " has the mover's user"));
+        });
+    }
+
+    /** Returns what any backup would wait for, apart from what the operator prepares once the ValkeyBackup exists. */
+    static Optional<String> obstacle(Situation situation, boolean busy) {
         if (situation.spec().backup().isEmpty()) {
             return Optional.of("the ValkeyCluster has spec.backup.store");
         }
@@ -32,17 +44,12 @@ final class BackupStart {
             return Optional.of("the change of the cluster is over");
         }
         return shards.get().sources().stream()
-                .flatMap(source -> obstacle(source, backup, situation).stream())
+                .filter(source -> isNeededForSync(source, situation))
                 .findFirst()
-                .or(() -> shards.get()
-                        .withoutUser(situation)
-                        .map(member -> "pod " + member.name() + " has the mover's user"));
+                .map(source -> "the new pod of shard " + source.shard().index() + " is in sync");
     }
 
-    private static Optional<String> obstacle(Member source, Backup backup, Situation situation) {
-        if (isNeededForSync(source, situation)) {
-            return Optional.of("the new pod of shard " + source.shard().index() + " is in sync");
-        }
+    private static Optional<String> lackOfMemory(Member source, Backup backup, Situation situation) {
         boolean mayGrow = backup.createdAt().plus(WAIT_FOR_MEMORY).isAfter(situation.now());
         long needed =
                 mayGrow ? FullSyncMemory.neededForBackup(source, situation) : FullSyncMemory.needed(source, situation);

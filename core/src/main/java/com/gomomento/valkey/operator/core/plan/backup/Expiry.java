@@ -73,12 +73,12 @@ public final class Expiry {
         return end.filter(now::isAfter).isPresent();
     }
 
-    /** Returns the store of a backup that has run. If the spec still names that place, its credentials are the newer ones. */
+    /** Returns the store of a backup that has run. If the spec names the same bucket or volume, its credentials are the newer ones. */
     static Store store(Backup backup, Spec spec) {
         return store(backup.status().origin().orElseThrow().store(), spec);
     }
 
     static Store store(Store kept, Spec spec) {
-        return spec.backup().map(BackupSpec::store).filter(kept::isSamePlace).orElse(kept);
+        return spec.backup().map(BackupSpec::store).flatMap(kept::reachedLike).orElse(kept);
     }
 }

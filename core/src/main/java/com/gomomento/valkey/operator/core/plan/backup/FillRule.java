@@ -71,7 +71,7 @@ public final class FillRule implements Rule.Repair {
     }
 
     private static Optional<Fill> needed(Optional<Fill> before, Situation situation, Draft draft) {
-        int attempts = before.map(fill -> fill.attempt().number()).orElse(0);
+        int attempts = draft.fill().attempts();
         Optional<Fill> unfinished = before.filter(Fill::isUnfinished);
         if (unfinished.flatMap(Fill::inPlace).isPresent()) {
             return unfinished;

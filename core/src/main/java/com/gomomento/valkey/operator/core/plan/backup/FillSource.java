@@ -55,10 +55,12 @@ sealed interface FillSource {
                                         fill.backup(),
                                         restore.id(),
                                         List.of(),
-                                        SlotSet.EMPTY),
+                                        SlotSet.EMPTY,
+                                        MoverTask.Extent.COPY,
+                                        true),
                                 "restoring backup " + fill.backup().orElse(""),
                                 Optional.empty())))
-                .or(() -> situation.spec().bootstrap().map(asked -> ofBootstrap(asked, view.get())))
+                .or(() -> situation.spec().bootstrap().map(asked -> ofBootstrap(asked, view.get(), situation)))
                 .orElseGet(() -> new Awaited("spec.bootstrap was removed before all data had arrived;"
                         + " delete the cluster and create it again"));
     }
@@ -106,7 +108,7 @@ sealed interface FillSource {
         return Expiry.store(worked, situation.spec());
     }
 
-    private static FillSource ofBootstrap(Bootstrap asked, BackupView view) {
+    private static FillSource ofBootstrap(Bootstrap asked, BackupView view, Situation situation) {
         return switch (asked) {
             case Bootstrap.Import(Bootstrap.Source source, boolean _) ->
                 new Known(new MoverTask.Import(source), "importing from " + source.address(), Optional.empty());
@@ -125,7 +127,7 @@ sealed interface FillSource {
             case Bootstrap.FromBackup named ->
                 view.referred()
                         .filter(backup -> backup.name().equals(named.name()))
-                        .map(backup -> ofBackup(backup, named))
+                        .map(backup -> ofBackup(backup, named, situation))
                         .orElseGet(() -> new Awaited("spec.bootstrap.restore.backupRef is " + named.name()
                                 + ", but this namespace has no such ValkeyBackup" + newest(view)));
         };
@@ -140,7 +142,7 @@ sealed interface FillSource {
                 .orElse("");
     }
 
-    private static FillSource ofBackup(Backup backup, Bootstrap.FromBackup named) {
+    private static FillSource ofBackup(Backup backup, Bootstrap.FromBackup named, Situation situation) {
         if (!backup.isGood()) {
             return new Awaited(
                     backup.isUnfinished()
@@ -148,8 +150,12 @@ sealed interface FillSource {
                             : "ValkeyBackup " + backup.name()
                                     + " has failed or expired; name another one in spec.bootstrap.restore.backupRef");
         }
+        Store store = Expiry.store(backup, situation.spec());
         return new Known(
-                restore(backup, named.store(backup), SlotSet.EMPTY),
+                restore(
+                        backup,
+                        new Store(store.place(), named.serviceAccountName().or(store::serviceAccountName)),
+                        SlotSet.EMPTY),
                 "restoring backup " + backup.name(),
                 Optional.of(backup.takenOrCreatedAt()));
     }

@@ -26,7 +26,8 @@ public final class Movers {
 
     /** Returns the next writes. */
     public static List<BackupAction> actions(Situation situation) {
-        Optional<Fill> fill = Filling.of(situation).filter(Fill::needsMover);
+        Optional<Fill> fill =
+                Filling.of(situation).or(() -> RestoreStart.ordered(situation)).filter(Fill::needsMover);
         BackupView view = situation.cluster().kubernetes().backups();
         boolean cutOver = isToCutOver(situation);
         Optional<MoverTask> listing = StoreListing.wanted(situation)
@@ -79,6 +80,11 @@ public final class Movers {
 
     /** Returns the deletion of a mover's pod; empty while its kubelet still has time for an earlier one. */
     static Optional<BackupAction> stop(Mover mover, Instant now) {
+        if (mover.silent()) {
+            // No kubelet would confirm its end, and the next mover needs its name. If it lives on, the next attempt's
+            // password locks it out of the servers, and the next backup's marker out of the store.
+            return Optional.of(new BackupAction.Stop(mover, true));
+        }
         return mover.deadline()
                         .filter(deadline -> deadline.plus(OVERDUE).isAfter(now))
                         .isPresent()

@@ -54,7 +54,9 @@ final class RestoreAnnotation {
             draft.advise(said + ", which has no effect, because it is not later than the request of " + latest.get()
                     + "; remove it");
         } else {
-            return Optional.of(begin(text, time.get(), latest, situation.now()));
+            RestoreRequest.Attempt none =
+                    new RestoreRequest.Attempt(draft.fill().attempts(), "", false);
+            return Optional.of(begin(text, time.get(), latest, situation.now()).with(none, 0));
         }
         return Optional.empty();
     }

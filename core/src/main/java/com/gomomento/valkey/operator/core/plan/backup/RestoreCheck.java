@@ -25,7 +25,7 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         return Filling.preparing(situation)
                 .filter(request -> request.state() == RestoreRequest.State.CHECKING)
                 .map(request -> new RestoreCheck(request, situation))
-                .filter(check -> check.refusal().isEmpty())
+                .filter(check -> check.refusal().isEmpty() && !check.hasPassed())
                 .flatMap(check -> check.shards().map(check::task));
     }
 
@@ -90,6 +90,11 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         return shards().map(shards -> inputs(shards, job()));
     }
 
+    /** True if the check has passed for the backup and the servers as they are now. */
+    boolean hasPassed() {
+        return inputs().equals(Optional.of(request.checked()));
+    }
+
     private static String inputs(MoverShards shards, MoverTask.Restore job) {
         return Fingerprint.of(
                         job.toString(),
@@ -124,7 +129,9 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
         }
         MoverReport report = mover.get().reportAt(situation.now());
         return switch (report.stage()) {
-            case COMPLETED -> UndoBackup.begin(request, inputs, situation);
+            case COMPLETED ->
+                request.in(RestoreRequest.State.CHECKING, "backup " + request.backup() + " can be read and fits")
+                        .afterCheck(inputs, Optional.empty(), 0);
             case REFUSED -> RestoreRequestRule.failed(request, report.message());
             case FAILED -> failedOnce(report.message());
             case STARTING, CHECKING, COPYING, FOLLOWING, CUTTING_OVER ->
@@ -137,13 +144,9 @@ record RestoreCheck(RestoreRequest request, Situation situation) {
     private RestoreRequest failedOnce(String why) {
         return request.failures() + 1 >= ATTEMPTS
                 ? RestoreRequestRule.failed(request, why)
-                : new RestoreRequest(
-                        request.text(),
-                        RestoreRequest.State.CHECKING,
-                        "checking backup " + request.backup() + " has failed, and is tried again: " + why,
-                        request.latest(),
-                        request.undoBackup(),
-                        "",
-                        request.failures() + 1);
+                : request.in(
+                                RestoreRequest.State.CHECKING,
+                                "checking backup " + request.backup() + " has failed, and is tried again: " + why)
+                        .afterCheck("", Optional.empty(), request.failures() + 1);
     }
 }

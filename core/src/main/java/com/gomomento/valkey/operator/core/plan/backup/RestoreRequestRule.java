@@ -1,8 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.backup;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
-import com.gomomento.valkey.operator.core.backup.Mover;
-import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest.State;
@@ -23,18 +21,20 @@ import java.util.Optional;
 /**
  * Gap: the annotation {@code restore} asks for a backup in the running cluster.
  *
- * <p>Action: say in the status that a mover is to check the backup, and then that the present data is to be backed up. After both, begin the
- * restore, which FillRule leads to its end.
+ * <p>Action: say in the status that a mover is to check the backup, then that clients can only read while the present data is backed up, and then
+ * that the mover for the restore is to start. Once that is ready, close the cluster. FillRule leads the restore to its end.
  *
- * <p>Evidence: the check has passed for this backup and these servers, and the backup of the present data has just been Completed.
+ * <p>Evidence: the check has passed for this backup and these servers, and the backup of the present data is Completed.
  *
  * <p>Guard: the status is written only over the one that was read. A request names the cluster's UID, and is later than all earlier ones.
  *
  * <p>Invariants: S34.
  */
 public final class RestoreRequestRule implements Rule.Repair {
-    /** When a request was accepted or a mover was last seen at work since, by the request's text. */
-    public static final Memory<String, Instant> ADVANCED = Memory.preventingRest("restore-request-advanced");
+    /** When a request got its state or a mover was last seen at work since, by the request's text and state. */
+    public static final Memory<List<Object>, Instant> ADVANCED = Memory.preventingRest("restore-request-advanced");
+
+    private static final Duration LONGEST_WAIT_WITHOUT_WRITES = Duration.ofMinutes(1);
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -48,9 +48,11 @@ public final class RestoreRequestRule implements Rule.Repair {
             draft.progress(Draft.Rank.OPERATION, request.message());
             draft.wakeWithin(POLL);
         });
+        if (!before.map(RestoreRequestRule::orders).equals(after.map(RestoreRequestRule::orders))) {
+            draft.wakeWithin(Duration.ZERO);
+        }
         if (!before.map(RestoreRequestRule::stage).equals(after.map(RestoreRequestRule::stage))) {
             RestoreRequest request = after.orElseThrow();
-            draft.wakeWithin(Duration.ZERO);
             draft.tell(
                     request.state() == State.FAILED ? Journal.Level.WARN : Journal.Level.INFO,
                     BackupWords.TARGET,
@@ -62,50 +64,111 @@ public final class RestoreRequestRule implements Rule.Repair {
         }
     }
 
+    /** Returns the part of a request on which the next step acts. */
+    private static List<Object> orders(RestoreRequest request) {
+        return List.of(stage(request), request.checked(), request.attempt());
+    }
+
     private static List<Object> stage(RestoreRequest request) {
         return List.of(request.text(), request.state());
     }
 
     private static RestoreRequest next(RestoreRequest request, Situation situation, Draft draft) {
-        if (request.state() == State.RESTORING && !Filling.replacesAllKeys(situation)) {
-            return request.in(
-                    State.COMPLETED, "backup " + request.backup() + " is restored; " + UndoBackup.words(request));
+        if (request.state() == State.RESTORING) {
+            return whileClosed(request, situation, draft);
         }
         if (!request.isPreparing()) {
             return request;
         }
+        boolean readOnly = request.isReadOnly();
+        if (readOnly && situation.spec().paused()) {
+            // No user is changed during a pause. If the request ended now, nothing would say that writes are still
+            // refused.
+            return request.in(
+                    State.BACKING_UP,
+                    "clients can only read until the cluster is no longer paused, because the restore of backup "
+                            + request.backup() + " had begun");
+        }
         if (!RestoreAnnotation.text(situation).equals(Optional.of(request.text()))) {
             return failed(request, "the annotation " + RestoreRequest.ANNOTATION + " was removed or changed");
         }
-        if (hasExpired(request, situation)) {
+        // Nobody expects a restore any more when a pause, an Invalid spec or an outage ends days later.
+        if (hasWaited(RestoreAnnotation.VALID_FOR, request, situation)) {
             return failed(request, "the request has made no progress for an hour; ask again");
+        }
+        if (readOnly && hasWaited(LONGEST_WAIT_WITHOUT_WRITES, request, situation)) {
+            return failed(
+                    request,
+                    "clients could not write for a minute in which no mover was at work; ask again. It had got this far: "
+                            + request.message());
         }
         if (situation.spec().paused()
                 || situation.metadata().deleting()
                 || draft.reasons().stream().anyMatch(reason -> reason.kind() == Reason.Kind.INPUT)) {
-            return waiting(request, "the cluster is neither paused nor Invalid");
+            return readOnly
+                    ? failed(request, "the cluster is Invalid or is being deleted")
+                    : waiting(request, "the cluster is neither paused nor Invalid");
         }
         RestoreCheck check = new RestoreCheck(request, situation);
-        return check.refusal()
-                .map(why -> failed(request, why))
-                .orElseGet(() -> check.inputs()
-                        .map(inputs -> inputs.equals(request.checked())
-                                ? backUp(request, check, situation, draft)
-                                : check.follow(inputs))
-                        .orElseGet(() -> waiting(request, BackupWords.served(situation))));
+        if (check.refusal().isPresent()) {
+            return failed(request, check.refusal().get());
+        }
+        if (readOnly && Filling.of(situation).isPresent()) {
+            return failed(request, "a shard has lost its data meanwhile; ask again");
+        }
+        if (check.inputs().isEmpty()) {
+            return waiting(request, BackupWords.served(situation));
+        }
+        if (!check.hasPassed()) {
+            // Clients would write again during another check, and the backup of the present data would lack that.
+            return readOnly
+                    ? failed(request, "the servers or the store have changed since the check; ask again")
+                    : check.follow(check.inputs().get());
+        }
+        return readOnly ? whileReadOnly(request, situation, draft) : afterCheck(request, situation, draft);
     }
 
-    /** Nobody expects a restore any more when a pause, an Invalid spec or an outage ends days later. */
-    private static boolean hasExpired(RestoreRequest request, Situation situation) {
+    private static RestoreRequest afterCheck(RestoreRequest request, Situation situation, Draft draft) {
+        Optional<Fill.InPlace> unfinished = Filling.of(situation).flatMap(Fill::inPlace);
+        if (unfinished.isPresent()) {
+            return RestoreStart.replace(request, unfinished.get(), situation, draft);
+        }
+        return UndoBackup.obstacle(situation)
+                .map(obstacle -> waiting(request, obstacle))
+                .orElseGet(() -> UndoBackup.begin(request, situation));
+    }
+
+    private static RestoreRequest whileReadOnly(RestoreRequest request, Situation situation, Draft draft) {
+        UndoBackup undo = new UndoBackup(request, situation);
+        return undo.failure()
+                .map(why -> failed(request, why))
+                .or(() -> undo.progress().map(words -> request.in(State.BACKING_UP, words)))
+                .orElseGet(() -> new RestoreStart(request, situation).next(draft));
+    }
+
+    private static RestoreRequest whileClosed(RestoreRequest request, Situation situation, Draft draft) {
+        if (!Filling.replacesAllKeys(situation)) {
+            return request.in(
+                    State.COMPLETED, "backup " + request.backup() + " is restored; " + UndoBackup.words(request));
+        }
+        Optional<String> failure = new RestoreStart(request, situation).failureBeforeDeletion();
+        if (failure.isEmpty()) {
+            return request;
+        }
+        draft.fill().publish(Optional.empty());
+        return failed(request, failure.get());
+    }
+
+    private static boolean hasWaited(Duration limit, RestoreRequest request, Situation situation) {
         return lastProgress(request, situation)
-                .filter(at -> isWithinTheHour(at, situation))
+                .filter(at -> !at.plus(limit).isBefore(situation.now()))
                 .isEmpty();
     }
 
     /** Returns the next value of {@link #ADVANCED}. */
-    public static Map<String, Instant> advanced(Situation situation) {
+    public static Map<List<Object>, Instant> advanced(Situation situation) {
         return Filling.preparing(situation)
-                .flatMap(request -> lastProgress(request, situation).map(at -> Map.of(request.text(), at)))
+                .flatMap(request -> lastProgress(request, situation).map(at -> Map.of(stage(request), at)))
                 .orElse(Map.of());
     }
 
@@ -117,53 +180,23 @@ public final class RestoreRequestRule implements Rule.Repair {
                         .published()
                         .filter(status -> status.state() == ClusterState.INVALID)
                         .isPresent();
-        boolean atWork = situation
-                .cluster()
-                .kubernetes()
-                .backups()
-                .mover(MoverUser.BACKUP)
-                .filter(Mover::isAtWork)
-                .isPresent();
-        return atWork && !held
-                ? Optional.of(situation.now())
-                : situation
-                        .recall(ADVANCED, request.text())
-                        .or(() -> request.latest()
-                                .filter(at -> isWithinTheHour(at, situation))
-                                .map(_ -> situation.now()));
-    }
-
-    private static boolean isWithinTheHour(Instant time, Situation situation) {
-        return !time.plus(RestoreAnnotation.VALID_FOR).isBefore(situation.now());
-    }
-
-    private static RestoreRequest backUp(RestoreRequest request, RestoreCheck check, Situation situation, Draft draft) {
-        Optional<Fill.InPlace> underWay = Filling.of(situation).flatMap(Fill::inPlace);
-        if (underWay.isPresent()) {
-            // The servers have only a part of another backup, and no client has written since the first request's
-            // backup.
-            return close(UndoBackup.named(request, underWay.get().undoBackup()), check, draft);
+        boolean atWork = situation.cluster().kubernetes().backups().movers().stream()
+                .anyMatch(mover -> mover.isAtWork() && (mover.user() == MoverUser.BACKUP || request.isReadOnly()));
+        if (atWork && !held) {
+            return Optional.of(situation.now());
         }
-        UndoBackup undo = new UndoBackup(request, situation);
-        return undo.failure()
-                .map(why -> failed(request, why))
-                .orElseGet(() -> undo.progress()
-                        .map(words -> request.in(State.BACKING_UP, words))
-                        .orElseGet(() -> close(request, check, draft)));
-    }
-
-    private static RestoreRequest close(RestoreRequest request, RestoreCheck check, Draft draft) {
-        MoverTask.Restore job = check.job();
-        int attempts = draft.fill().next().map(fill -> fill.attempt().number()).orElse(0);
-        draft.fill()
-                .publish(Optional.of(Fill.begin(MoverUser.RESTORE, Optional.empty(), attempts)
-                        .from(job.name())
-                        .with(new Fill.InPlace(
-                                job.store(), job.id(), request.undoBackup().orElseThrow(), Optional.empty()))));
-        return request.in(
-                State.RESTORING,
-                "the cluster is closed to clients until backup " + request.backup() + " is restored; "
-                        + UndoBackup.words(request));
+        Optional<Instant> remembered = situation.recall(ADVANCED, stage(request));
+        if (remembered.isPresent()) {
+            return remembered;
+        }
+        // An operator that has not seen the request before knows only when it was made.
+        boolean fresh = situation
+                        .recall(ADVANCED, List.of(request.text(), State.CHECKING))
+                        .isPresent()
+                || request.latest()
+                        .filter(at -> !at.plus(RestoreAnnotation.VALID_FOR).isBefore(situation.now()))
+                        .isPresent();
+        return fresh ? Optional.of(situation.now()) : Optional.empty();
     }
 
     private static RestoreRequest waiting(RestoreRequest request, String obstacle) {

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.resources;
 
+import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.Reason;
@@ -9,6 +11,7 @@ import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
+import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.MemoryFit;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.ShardMemory;
@@ -19,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gap: somebody else has set a pod's memory limit, and {@code maxmemory} does not fit it.
+ * Gap: somebody else has set a pod's memory limit, and {@code maxmemory} does not fit it. Or the mover of a restore has left it raised.
  *
  * <p>Action: set {@code maxmemory} on all servers of the shard to what its smallest pod has room for. A server gets no slots before it
  * has that value.
@@ -79,6 +82,13 @@ public final class MaxmemoryRule implements Rule.Repair {
         if (!notes.isEmpty()) {
             MemberSize.note(pod, notes, draft);
         }
+        // The mover stays within the pod's limit. If that was lowered meanwhile, the server must not keep the mover's
+        // value.
+        if (ShardMemory.isRaisedByMover(member, situation)
+                && Filling.of(situation).filter(Fill::needsMover).isPresent()
+                && present <= mostForMover(pod)) {
+            return;
+        }
         if (present > wanted) {
             draft.keepEmpty(member.name());
         }
@@ -92,6 +102,13 @@ public final class MaxmemoryRule implements Rule.Repair {
         if (present > wanted || (present < wanted && !changes)) {
             MemberSize.setMaxmemory(member, wanted == Long.MAX_VALUE ? 0 : wanted, draft);
         }
+    }
+
+    private static long mostForMover(PodView pod) {
+        return PodLimits.reliable(pod)
+                .filter(limits -> limits.memoryBytes() > 0)
+                .map(limits -> MemoryBudget.largestMaxmemory(limits.memoryBytes()))
+                .orElse(Long.MAX_VALUE);
     }
 
     private static void tellTooSmall(Member member, Situation situation, Draft draft) {

@@ -52,6 +52,13 @@ public final class FillDraft {
         return next.filter(Fill::replacesAllKeys).isPresent();
     }
 
+    /** Returns the highest number that the attempt of a mover has had. */
+    public int attempts() {
+        return Math.max(
+                next.map(fill -> fill.attempt().number()).orElse(0),
+                request.map(asked -> asked.attempt().number()).orElse(0));
+    }
+
     /** Sets {@code status.restoreRequest}. Planner begins with the published value, and RestoreRequestRule changes it. */
     public void publishRequest(Optional<RestoreRequest> other) {
         request = other;

@@ -25,15 +25,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Shards whose primary runs a newer major release than the spec's. An older server can't read what a newer one sends to its
+ * Shards whose primary runs a release with a newer data format than the spec's. An older server can't read what a newer one sends to its
  * replicas. So such a shard keeps its release, also in members that are replaced. The only way back is an empty cluster.
  *
  * <p>A downgrade does no harm in two cases:
  *
  * <ol>
  *   <li>The shard has no primary of the newer release yet.
- *   <li>Both releases have the same major version. Their servers write the same format: 11 up to 8.x, 80 since 9.0 ({@code
- *       RDB_VERSION} in the engine's {@code rdb.h}).
+ *   <li>Both releases write the same format, as {@link ServerVersion#oldestReader} knows it.
  * </ol>
  */
 public final class Downgrade {
@@ -118,8 +117,8 @@ public final class Downgrade {
     /** Tells users that a shard can't go back. */
     public static String sentence(ServerVersion wanted, ShardId shard, ServerVersion runs) {
         return "version of the ValkeyImage is " + wanted + ", and the primary of shard " + shard.index() + " runs "
-                + runs + "; an older server can't read the data of a newer one, allowed is " + runs.major()
-                + ".0.0 or newer";
+                + runs + "; an older server can't read the data of a newer one, allowed is " + runs.oldestReader()
+                + " or newer";
     }
 
     /** Returns what these shards keep: their image and version, and the resources of the last valid spec. */

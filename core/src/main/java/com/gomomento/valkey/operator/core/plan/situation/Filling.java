@@ -45,6 +45,11 @@ public final class Filling {
         return status.details().restoreRequest().filter(RestoreRequest::isPreparing);
     }
 
+    /** True if the published status lets clients only read, because the present data is backed up for a restore. */
+    public static boolean isReadOnly(Situation situation) {
+        return preparing(situation).filter(RestoreRequest::isReadOnly).isPresent();
+    }
+
     /** Returns what the user wants for slots whose data is lost. */
     public static BackupSpec.OnShardLoss onShardLoss(Situation situation) {
         return situation.spec().backup().map(BackupSpec::onShardLoss).orElse(BackupSpec.OnShardLoss.EMPTY);
@@ -64,12 +69,12 @@ public final class Filling {
      */
     public static boolean mayClaim(Member member, boolean lost, Situation situation) {
         boolean filled = of(situation).isPresent() || (lost && onShardLoss(situation) != BackupSpec.OnShardLoss.EMPTY);
-        return !filled || (closes(member, situation) && hasUsers(member, situation));
+        return (!filled || closes(member, situation)) && mayFollow(member, situation);
     }
 
-    /** True if a member may copy its shard. If the shard is closed to clients, its server must be closed, too. */
+    /** True if a member may copy its shard. If the shard is closed to clients or to their writes, its server must be so, too. */
     public static boolean mayFollow(Member member, Situation situation) {
-        return !closes(member, situation) || hasUsers(member, situation);
+        return !(closes(member, situation) || isReadOnly(situation)) || hasUsers(member, situation);
     }
 
     /** True if a member has listed the users that it is to have, among them the mover's. */

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.core.plan.situation;
 
+import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.plan.Markers;
@@ -51,7 +52,19 @@ public final class ShardMemory {
     public static boolean follows(Member member, Situation situation) {
         return member.pod().filter(RunningDirectives::followsLimits).isPresent()
                 || differs(situation.shardOf(member), situation)
-                || wasLoweredLate(member, situation);
+                || wasLoweredLate(member, situation)
+                || isRaisedByMover(member, situation);
+    }
+
+    /** The mover of a restore raises {@code maxmemory} for the time of its copy, so that the data of a full server gets back in. */
+    public static boolean isRaisedByMover(Member member, Situation situation) {
+        return Filling.of(situation)
+                        .filter(fill -> fill.user() == MoverUser.RESTORE && fill.closes(member.shard()))
+                        .isPresent()
+                && member.live()
+                && limits(member, situation)
+                        .filter(limits -> present(member) > limits.maxmemory() && present(member) != Long.MAX_VALUE)
+                        .isPresent();
     }
 
     /** A command that lowers {@code maxmemory} may arrive after its reason has gone, and after another operator has undone an earlier one. */

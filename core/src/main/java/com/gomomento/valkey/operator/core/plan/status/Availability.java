@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.member.Member;
@@ -23,6 +24,9 @@ final class Availability {
                     "Closed",
                     (whole ? "the cluster is closed to clients for the " : "lost slots are closed to clients for the ")
                             + closing.get().user().purpose());
+        }
+        if (draft.fill().request().filter(RestoreRequest::isReadOnly).isPresent() || Filling.isReadOnly(situation)) {
+            return no("ReadOnly", "clients can only read while the present data is backed up for the restore");
         }
         // A server that misses most primaries refuses clients, although it has its slots.
         SlotSet refusing = SlotSet.union(situation.live().stream()

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
@@ -84,6 +85,19 @@ record AccessFacts(
         return servers.containsKey(member) && id(member).equals(server);
     }
 
+    /** True if a member refuses clients their writes, or all keys. */
+    boolean isRestricted(NodeName member) {
+        return isClosed(member) || isReadOnly();
+    }
+
+    /** True while the present data is backed up for a restore. */
+    boolean isReadOnly() {
+        return published
+                .flatMap(status -> status.details().restoreRequest())
+                .filter(RestoreRequest::isReadOnly)
+                .isPresent();
+    }
+
     /** True if a member's shard is being filled, or may be. A server can outlive its pod, and must not be opened for that. */
     boolean isClosed(NodeName member) {
         Optional<ShardId> shard = pod(member)
@@ -96,6 +110,10 @@ record AccessFacts(
     boolean isInherited(NodeName member) {
         Optional<Instant> created = view.details().objects().map(ObjectView::createdAt);
         return published.flatMap(status -> status.details().fill()).isEmpty()
+                && published
+                        .flatMap(status -> status.details().restoreRequest())
+                        .filter(request -> request.attempt().number() > 0)
+                        .isEmpty()
                 && created.isPresent()
                 && pod(member)
                         .filter(pod -> pod.createdAt().isBefore(created.get()))

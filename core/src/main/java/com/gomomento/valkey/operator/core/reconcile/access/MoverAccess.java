@@ -5,7 +5,10 @@ import com.gomomento.valkey.operator.core.access.ServerUsers;
 import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.SecretText;
-import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
 final class MoverAccess {
     /** Clients can still log in, ping and ask for the topology. So they wait, as they do for a failover, and don't give up. */
     private static final String NO_KEYS = " resetkeys -@read -@write -@keyspace -@scripting";
+
+    private static final Pattern KEYS = Pattern.compile("(?is)(%[RW]+)?~(.*)");
 
     private MoverAccess() {}
 
@@ -26,8 +31,7 @@ final class MoverAccess {
      * gets any.
      */
     static String closed(String users, Fill fill, AccessFacts facts) {
-        Stream<String> others =
-                Account.parseAll(users).stream().map(MoverAccess::withoutKeys).map(Account::line);
+        Stream<String> others = restricted(users, rules -> rules + NO_KEYS);
 
         String rights =
                 fill.lost().isPresent() ? MoverUser.REFILL_RIGHTS : fill.user().rights();
@@ -35,13 +39,40 @@ final class MoverAccess {
         return Stream.concat(others, Stream.of(mover)).collect(Collectors.joining("\n"));
     }
 
-    private static Account withoutKeys(Account account) {
-        if (account.internal() || !account.logins().contains("on")) {
-            return account;
+    /** Returns the users of a server whose data is backed up for a restore. A write from now on would be in no backup. */
+    static String readOnly(String users) {
+        return restricted(users, MoverAccess::withoutWrites).collect(Collectors.joining("\n"));
+    }
+
+    /** The commands of a module need not be in {@code @write}, so the keys become read-only, too. */
+    private static String withoutWrites(String rules) {
+        return Stream.concat(
+                        Stream.of(rules.split(" "))
+                                .filter(rule -> !rule.isEmpty())
+                                .flatMap(MoverAccess::readOnlyKeys),
+                        Stream.of("-@write"))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Stream<String> readOnlyKeys(String rule) {
+        Matcher keys = KEYS.matcher(rule.equalsIgnoreCase("allkeys") ? "~*" : rule);
+        if (!keys.matches()) {
+            return Stream.of(rule);
         }
-        List<String> permissions =
-                account.permissions().stream().map(rules -> rules + NO_KEYS).toList();
-        return new Account(account.name(), account.logins(), permissions);
+        boolean reads =
+                keys.group(1) == null || keys.group(1).toUpperCase(Locale.ROOT).contains("R");
+        return reads ? Stream.of("%R~" + keys.group(2)) : Stream.empty();
+    }
+
+    private static Stream<String> restricted(String users, UnaryOperator<String> restriction) {
+        return Account.parseAll(users).stream()
+                .map(account -> account.internal() || !account.logins().contains("on")
+                        ? account
+                        : new Account(
+                                account.name(),
+                                account.logins(),
+                                account.permissions().stream().map(restriction).toList()))
+                .map(Account::line);
     }
 
     /** True if a server has the users of {@link #closed}. */

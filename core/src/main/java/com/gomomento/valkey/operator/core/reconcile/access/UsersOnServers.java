@@ -91,8 +91,10 @@ final class UsersOnServers {
     List<NodeName> keep(AclFile file, Fingerprint fingerprint, boolean settled) {
         Map<Boolean, List<NodeName>> closed =
                 facts.servers().keySet().stream().collect(Collectors.partitioningBy(facts::isClosed));
+        String ofOthers = facts.isReadOnly() ? MoverAccess.readOnly(file.users()) : file.users();
+        Fingerprint theirs = facts.isReadOnly() ? Fingerprint.of(ofOthers, fingerprint.hex()) : fingerprint;
         List<NodeName> proven =
-                new ArrayList<>(keep(closed.getOrDefault(false, List.of()), file, file.users(), fingerprint, settled));
+                new ArrayList<>(keep(closed.getOrDefault(false, List.of()), file, ofOthers, theirs, settled));
         if (facts.fill().isPresent()) {
             String users = MoverAccess.closed(file.users(), facts.fill().get(), facts);
             Fingerprint ofClosed = Fingerprint.of(users, fingerprint.hex());
@@ -100,8 +102,8 @@ final class UsersOnServers {
         }
         // A remembered check vouches for the stored file, and these servers have other users. So they are asked in
         // every step.
-        checks.keySet().removeIf(facts::isClosed);
-        if (asked && facts.fill().isEmpty()) {
+        checks.keySet().removeIf(facts::isRestricted);
+        if (asked && facts.fill().isEmpty() && !facts.isReadOnly()) {
             rulings.forgetUnused();
         }
         return settled ? proven : List.of();
@@ -125,7 +127,7 @@ final class UsersOnServers {
                 // The file opens a server to clients, and a mover would overwrite what they write. So it is closed
                 // again at once.
                 load(listed, fingerprint).forEach((name, loaded) -> {
-                    if (facts.isClosed(name)) {
+                    if (facts.isRestricted(name)) {
                         listed.put(name, loaded);
                     }
                 });
@@ -182,7 +184,7 @@ final class UsersOnServers {
             }
         }
         // A closed server is opened only if this step may close it again.
-        before.keySet().removeIf(name -> facts.isClosed(name) && !gate.isOpenOnFreshInputs());
+        before.keySet().removeIf(name -> facts.isRestricted(name) && !gate.isOpenOnFreshInputs());
         if (before.isEmpty() || !ChangeGate.isOpen(facts.declaration())) {
             return new TreeMap<>();
         }
@@ -279,7 +281,7 @@ final class UsersOnServers {
             ServerUsers before = Objects.requireNonNull(listed.get(name));
             ServerUsers.Changes kept = Disconnects.keeping(keeping, before, change);
             // Nothing is remembered of a server that is being filled, so its second round would never come.
-            return facts.isClosed(name)
+            return facts.isRestricted(name)
                     ? kept
                     : Disconnects.inRounds(
                             before, kept, check(name, firstRound(file)).isPresent());

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.reconcile.step;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.SpecResolver;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -82,6 +83,10 @@ public final class ChangeGate {
                         .map(Backup::name)
                         .toList(),
                 cluster.published().flatMap(status -> status.details().backup()).flatMap(BackupSummary::lastLoss),
+                cluster.published()
+                        .flatMap(status -> status.details().restoreRequest())
+                        .filter(RestoreRequest::isReadOnly)
+                        .map(RestoreRequest::attempt),
                 cluster.published()
                         .flatMap(ClusterStatus::unfinishedFill)
                         .map(fill -> List.of(fill.user(), fill.lost(), fill.attempt())));

@@ -17,7 +17,8 @@ import java.util.TreeSet;
 
 /**
  * S34: a request closes its cluster at most once, and only after a mover has checked its backup and the store has a backup of the present data.
- * Up to tier 2, a server that the restore has emptied serves no client until the restore is Completed.
+ * Up to tier 2, that backup has every key that the restore deletes, and a server that it has emptied serves no client until the restore is
+ * Completed. The cluster opens without a Completed restore only if no server was emptied.
  */
 public final class RestoredOnce extends Invariant {
     private final Bucket bucket;
@@ -53,7 +54,13 @@ public final class RestoredOnce extends Invariant {
             return;
         }
         if (!isUnderWay(after)) {
-            emptied.remove(after.uid());
+            boolean completed = after.cluster()
+                    .status()
+                    .flatMap(status -> status.details().fill())
+                    .isPresent();
+            check(
+                    emptied.remove(after.uid()) == null || completed || !isUnderWay(before),
+                    after.key() + " gives up a restore that has deleted keys");
         }
         restoring(after)
                 .filter(request -> !restoring(before).map(RestoreRequest::text).equals(Optional.of(request.text())))
@@ -86,8 +93,29 @@ public final class RestoredOnce extends Invariant {
                 && truth().cluster(instance.clusterUid())
                         .filter(RestoredOnce::isUnderWay)
                         .isPresent()) {
-            emptied.computeIfAbsent(instance.clusterUid(), _ -> new HashSet<>())
-                    .add(instance.server().id());
+            Set<NodeId> servers = emptied.computeIfAbsent(instance.clusterUid(), _ -> new HashSet<>());
+            if (servers.isEmpty()) {
+                checkUndo(truth().cluster(instance.clusterUid()).orElseThrow());
+            }
+            servers.add(instance.server().id());
+        }
+    }
+
+    private void checkUndo(Stored cluster) {
+        Optional<Bucket.Manifest> undo =
+                restoring(cluster).flatMap(RestoreRequest::undoBackup).flatMap(bucket::lastManifest);
+        if (truth().tier() == Tier.THREE || undo.isEmpty()) {
+            return;
+        }
+        for (Roster.Instance process : truth().roster().existing(cluster.uid())) {
+            process.server()
+                    .keys()
+                    .forEach((name, version) -> check(
+                            !truth().podStays(process)
+                                    || !process.server().serves().contains((int) (name >>> 32))
+                                    || undo.get().keys().getOrDefault(name, 0L) >= version,
+                            () -> "a restore deletes a write of " + process
+                                    + " that the backup of the present data lacks"));
         }
     }
 

@@ -14,6 +14,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.BackupPort;
+import com.gomomento.valkey.operator.sim.mover.MoverProcess;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,7 +73,8 @@ final class SimBackupPort implements BackupPort {
                 stored.createdAt(),
                 stored.deadline(),
                 pod.cutOver(),
-                pod.report());
+                pod.report(),
+                pod.report().equals(MoverProcess.SILENCE));
     }
 
     @Override

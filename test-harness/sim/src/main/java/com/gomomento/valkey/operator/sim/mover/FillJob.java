@@ -17,12 +17,15 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Checks or restores a backup, refills some slots from one, or imports a running server. It has one connection to each primary. */
 final class FillJob implements Job {
 
     private static final int KEYS_AT_ONCE = 4;
     private static final Duration FOR_REPLICAS = Duration.ofSeconds(10);
+
+    private static final Duration FOR_USER = Duration.ofMinutes(1);
 
     private record Part(MoverTask.Shard shard, Connection primary, SlotSet slots) {}
 
@@ -34,6 +37,8 @@ final class FillJob implements Job {
     private final SortedMap<Long, Long> unsent = new TreeMap<>();
     private final Map<Long, Long> sent = new TreeMap<>();
     private Optional<Instant> waitsSince = Optional.empty();
+    private Optional<Instant> readySince = Optional.empty();
+    private boolean hasDeleted;
     private Optional<String> backup = Optional.empty();
 
     FillJob(MoverProcess mover, MoverTask.Job job, Sources sources) {
@@ -51,7 +56,8 @@ final class FillJob implements Job {
         return switch (restore.extent()) {
             case LIST -> List.of(this::list);
             case CHECK -> List.of(() -> read(restore), this::open);
-            case COPY -> List.of(() -> read(restore), this::open, this::flush, this::copy, this::finish);
+            case COPY ->
+                List.of(() -> read(restore), this::awaitUser, this::open, this::flush, this::copy, this::finish);
         };
     }
 
@@ -80,6 +86,31 @@ final class FillJob implements Job {
                     }
                 });
         return true;
+    }
+
+    private boolean isChecked() {
+        return job instanceof MoverTask.Restore restore && restore.checked();
+    }
+
+    /** The mover of a checked backup starts before the servers are closed, and so before they have its user. */
+    private boolean awaitUser() {
+        if (!isChecked()) {
+            return true;
+        }
+        mover.say(MoverReport.Stage.COPYING, "");
+        readySince = readySince.or(() -> Optional.of(mover.now()));
+        boolean refused = mover.shards().stream()
+                .flatMap(shard -> Stream.concat(Stream.of(shard.primary()), shard.replicas().stream()))
+                .anyMatch(mover::isRefusedBy);
+        if (refused && readySince.orElseThrow().plus(FOR_USER).isBefore(mover.now())) {
+            throw new Failure("the servers have not let the mover in");
+        }
+        return !refused;
+    }
+
+    @Override
+    public boolean giveUp() {
+        return isChecked() && !hasDeleted;
     }
 
     private boolean open() {
@@ -115,6 +146,10 @@ final class FillJob implements Job {
             return false;
         }
         if (refill.isEmpty()) {
+            if (isChecked()) {
+                mover.reachStore();
+            }
+            hasDeleted = true;
             for (Part part : parts) {
                 mover.writes(part.primary().server(), true);
                 part.primary().server().flushAll();

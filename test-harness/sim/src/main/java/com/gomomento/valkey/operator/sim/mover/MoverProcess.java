@@ -20,6 +20,10 @@ import java.util.function.BooleanSupplier;
 /** The container of one mover, with what its kubelet does for it. It ends when its pod is deleted, unless the kubelet is cut off. */
 public final class MoverProcess {
 
+    /** Stands in a pod for what a real adapter finds out when it can't read the log of a running mover. */
+    public static final MoverReport SILENCE = MoverReport.of(MoverReport.Stage.CHECKING, "silent");
+
+    private static final long SILENT_AFTER_MILLIS = 9_000;
     private static final long LEAST_STEP_MILLIS = 30;
 
     private final Truth truth;
@@ -37,6 +41,7 @@ public final class MoverProcess {
     private boolean cutOver;
     private boolean frozen;
     private boolean cutOff;
+    private long cutOffMillis;
 
     /** Takes the pod that was just created. Its process starts some time after {@link #schedule}. */
     public MoverProcess(Truth truth, Sources sources, MoverListener listener, Dice dice, Stored pod) {
@@ -92,6 +97,7 @@ public final class MoverProcess {
     /** Cuts its kubelet off, or reconnects it. Meanwhile nobody hears of the process, and nobody can end it. */
     public void cutKubeletOff(boolean now) {
         cutOff = now;
+        cutOffMillis = truth.timeline().nowMillis();
     }
 
     /** Lets its uploads make no progress for as long as {@code still} is true. */
@@ -108,6 +114,8 @@ public final class MoverProcess {
         }
         if (!cutOff) {
             publish();
+        } else if (job.isPresent() && truth.timeline().nowMillis() - cutOffMillis > SILENT_AFTER_MILLIS) {
+            show(SILENCE);
         }
         if (!hasEnded() || cutOff) {
             truth.timeline().after(dice.between(LEAST_STEP_MILLIS, mostStepMillis), this::tick);
@@ -136,12 +144,16 @@ public final class MoverProcess {
         }
     }
 
-    private void publish() {
+    private void show(MoverReport seen) {
         truth.api()
                 .change(
                         pod.key(),
                         pod.uid(),
-                        content -> new Content.MoverPod(task, ((Content.MoverPod) content).cutOver(), report));
+                        content -> new Content.MoverPod(task, ((Content.MoverPod) content).cutOver(), seen));
+    }
+
+    private void publish() {
+        show(report);
         if (hasEnded() && present().filter(Stored::terminating).isPresent()) {
             truth.api().delete(pod.key(), 0);
         }
@@ -213,6 +225,16 @@ public final class MoverProcess {
                 node,
                 task.job().user(),
                 password.orElseThrow(() -> new Failure("the mover has no password")));
+    }
+
+    /** True if a server answers, but lacks the mover's user. Without an answer, the mover fails. */
+    boolean isRefusedBy(MoverTask.Node node) {
+        Server server = truth.network()
+                .at(node.ip())
+                .filter(Server::answers)
+                .orElseThrow(() -> new Failure("the mover can't reach pod " + node.name()));
+        return password.filter(own -> server.acl().admits(task.job().user().username(), own))
+                .isEmpty();
     }
 
     void reachStore() {

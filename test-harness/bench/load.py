@@ -31,8 +31,8 @@ def slot(key):
 class Client:
     """Finds its way as a cluster client does: by redirects, and by asking anybody when a server is gone."""
 
-    def __init__(self, addresses):
-        self.addresses = addresses
+    def __init__(self, addresses, patience=60):
+        self.addresses, self.patience = addresses, patience
         self.owners, self.connections = {}, {}
         self.learn()
 
@@ -44,6 +44,9 @@ class Client:
     def ask(self, ip):
         """Whether a server told who owns what."""
         try:
+            if b"cluster_enabled:0" in self.once(ip, "INFO", "cluster"):
+                self.owners = dict.fromkeys(range(16384), ip)
+                return self.once(ip, "ROLE")[0] == b"master"
             for first, last, owner, *_ in self.once(ip, "CLUSTER", "SLOTS"):
                 for number in range(int(first), int(last) + 1):
                     self.owners[number] = owner[0].decode()
@@ -62,7 +65,7 @@ class Client:
 
     def call(self, key, *command):
         number = slot(key)
-        deadline = time.monotonic() + 60
+        deadline = time.monotonic() + self.patience
         while True:
             try:
                 return self.once(self.owners[number], *command)
@@ -71,6 +74,8 @@ class Client:
                 if words[0] == "MOVED":
                     self.owners[number] = words[2].rsplit(":", 1)[0]
                     continue
+                if words[0] in ("READONLY", "LOADING"):
+                    self.learn(without=self.owners[number])
                 if words[0] == "ASK":
                     ip = words[2].rsplit(":", 1)[0]
                     try:
@@ -81,16 +86,16 @@ class Client:
             except (OSError, KeyError):
                 self.learn(without=self.owners.get(number))
             if time.monotonic() > deadline:
-                raise TimeoutError(f"{command} was not answered for 60 s")
+                raise TimeoutError(f"{command} was not answered for {self.patience} s")
             time.sleep(0.005)
 
 
 class Writer(threading.Thread):
     """Keeps the last acknowledged value of each key; values only grow."""
 
-    def __init__(self, addresses):
+    def __init__(self, addresses, patience=60):
         super().__init__(daemon=True)
-        self.client = Client(addresses)
+        self.client = Client(addresses, patience)
         self.ledger, self.count, self.gap, self.stopped = {}, 0, 0.0, False
         self.start()
 
@@ -205,7 +210,7 @@ def send(pods, number):
             os.kill(pid, number)
 
 
-def apply_config(directive, cores=CORES, version="9.1.0"):
+def apply_config(directive, cores=CORES, version="9.1.0", memory="256Mi"):
     kubectl("apply", "-f", "-", stdin=f"""
 apiVersion: valkey.gomomento.com/v1alpha1
 kind: ValkeyImage
@@ -217,7 +222,7 @@ kind: ValkeyConfig
 metadata: {{name: {NAMESPACE}}}
 spec:
   imageRef: {NAMESPACE}
-  resources: {{cpu: {cores}, memory: 256Mi}}
+  resources: {{cpu: {cores}, memory: {memory}}}
   valkey: {{{directive}}}
 """)
 

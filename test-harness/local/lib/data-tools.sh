@@ -3,6 +3,7 @@
 
 SEAWEEDFS=seaweedfs=4.18
 MINIO=minio-server=2025.01.20.14.49.07
+RCLONE=rclone=1.73.3 # the peer in the benchmark of backups
 
 # The oldest and the newest release that an import is tested with.
 REDIS_VERSIONS=(6.2.6 8.8.0)

@@ -326,6 +326,12 @@ command_bench() {
     ensure_jdk25
     if grep -qi 'needs no instance' "$ROOT/test-harness/bench/$name"; then
         export_server_roots
+        if grep -q VALKEY_OPERATOR_IT_RCLONE "$ROOT/test-harness/bench/$name"; then
+            ensure_conda "$MINIO"
+            ensure_conda "$RCLONE"
+            VALKEY_OPERATOR_IT_RCLONE=$(conda_folder "$RCLONE")/bin/rclone
+            export VALKEY_OPERATOR_IT_RCLONE
+        fi
     elif ! grep -q jmh.sh "$ROOT/test-harness/bench/$name"; then
         need_running
         for commit in "${RELEASES[@]}"; do

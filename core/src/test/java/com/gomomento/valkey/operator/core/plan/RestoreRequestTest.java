@@ -417,7 +417,12 @@ class RestoreRequestTest {
     }
 
     private void assertFails(String words) {
-        world.steps(5);
+        for (int step = 0; step < 5; step++) {
+            world.step();
+            assertThat(isAvailable() || status().state() != ClusterState.ACTIVE)
+                    .as("Active while clients can't write")
+                    .isTrue();
+        }
         assertThat(request().state()).isEqualTo(State.FAILED);
         assertThat(request().message()).contains("nothing was changed", words);
         assertThat(status().state()).isEqualTo(ClusterState.ACTIVE);

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisturbsKubernetes
 class SilentMoverIT {
 
+    private static final String TAINT = "example.com/for=batch:NoSchedule";
+
     @Test
     void theNextMoverRunsOnAnotherKubernetesNode(Scenario scenario, @TempDir Path folder) {
         Backups backups = new Backups(scenario);
@@ -29,11 +31,13 @@ class SilentMoverIT {
             backups.take("good", cluster);
             List<String> spared = Stream.concat(scenario.bench().operator().pods().stream(), Stream.of(jobs.primary()))
                     .map(pod -> pod.getSpec().getNodeName())
+                    .distinct()
                     .toList();
 
             String request;
             String node;
-            spared.forEach(name -> scenario.faults().cordon(name, true));
+            // A cordon would move the primary.
+            spared.forEach(name -> scenario.bench().kubectl().run("taint", "node", name, TAINT));
             try {
                 request = backups.askForRestore("good", cluster);
                 Patience.until(
@@ -45,7 +49,7 @@ class SilentMoverIT {
                 backups.awaitRequest("Restoring", cluster);
                 node = backups.awaitRunning("jobs-restore").getSpec().getNodeName();
             } finally {
-                spared.forEach(name -> scenario.faults().cordon(name, false));
+                spared.forEach(name -> scenario.bench().kubectl().run("taint", "node", name, TAINT + "-"));
             }
             scenario.bench().machines().kill(node);
             try {

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * <p>Invariants: S26, S27.
  */
 public final class FillRule implements Rule.Repair {
+    static final String OPENING = "opening the shards to clients";
+
     private static final Duration POLL = Duration.ofSeconds(1);
 
     @Override
@@ -142,7 +144,7 @@ public final class FillRule implements Rule.Repair {
 
     private static void tell(Fill fill, Situation situation, Draft draft) {
         if (!fill.isUnfinished()) {
-            draft.progress(Draft.Rank.OPERATION, "opening the shards to clients");
+            draft.progress(Draft.Rank.OPERATION, OPENING);
             draft.tell(
                     Journal.Level.INFO,
                     BackupWords.TARGET,

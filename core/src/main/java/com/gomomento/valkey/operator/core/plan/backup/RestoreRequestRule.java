@@ -48,6 +48,12 @@ public final class RestoreRequestRule implements Rule.Repair {
             draft.progress(Draft.Rank.OPERATION, request.message());
             draft.wakeWithin(POLL);
         });
+        if ((Filling.isReadOnly(situation) || Filling.of(situation).isPresent())
+                && after.filter(request -> request.state() == State.FAILED).isPresent()
+                && draft.fill().next().filter(Fill::isUnfinished).isEmpty()) {
+            // The servers get their users by the published status, so they refuse clients until the next step.
+            draft.progress(Draft.Rank.OPERATION, FillRule.OPENING);
+        }
         if (!before.map(RestoreRequestRule::orders).equals(after.map(RestoreRequestRule::orders))) {
             draft.wakeWithin(Duration.ZERO);
         }

@@ -224,6 +224,16 @@ class StatusTest {
                 .doesNotContain("no primary serves");
     }
 
+    /** Gigabytes take a while, and the pod is Ready meanwhile. */
+    @Test
+    void aServerThatLoadsItsDataIsNotTakenForAFaultOfTheNetwork() {
+        Scene scene = Scene.active(1, 0);
+        scene.node(0, 0).loads = true;
+        assertThat(scene.plan().status().message())
+                .contains("is loading its data")
+                .doesNotContain("no server answers");
+    }
+
     /** Autoscalers and pipelines edit the spec, too, and none of them reads what was lost. */
     @Test
     void whatWasLostStaysToldUntilTheUserRemovesTheConditions() {

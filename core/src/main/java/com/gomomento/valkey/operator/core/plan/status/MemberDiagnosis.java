@@ -204,6 +204,7 @@ final class MemberDiagnosis {
     /** True if a server that does not answer is known to run and to be within reach. */
     static boolean isBusy(Member member) {
         return member.hangs()
+                || member.loads()
                 || (member.silent()
                         && member.report() instanceof NodeReport.Unreachable silence
                         && silence.reason() == NodeReport.Unreachable.Reason.COMPLAINS);

@@ -103,6 +103,8 @@ class Plugin(unittest.TestCase):
         said = self.run_plugin("restore", "orders", "monday", fails="nothing was changed")
         self.assertIn("backed up, for about 25 s. Clients can read", said[2])
         self.assertIn("replaced, for about 3 min.", said[3])
+        self.given(STORE | {"storage": {"size": "40Gi"}}, {})
+        self.assertIn("replaced, for about 6 min.", self.run_plugin("restore", "orders", "monday", fails="nothing was changed")[3])
         self.run_plugin("restore", "orders", "--yes", fails="which backup?")
         self.run_plugin("restore", "orders", "mon day", "--yes", fails="which backup?")
         self.given(STORE | {"paused": True}, {})

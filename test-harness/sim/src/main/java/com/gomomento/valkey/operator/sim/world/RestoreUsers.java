@@ -13,14 +13,17 @@ import java.util.List;
 final class RestoreUsers {
     private static final long SALT = 0x60bacc;
     private static final long FIRST_MILLIS = 10_000;
+    private static final long REGRET_MILLIS = 15_000;
 
     private final World world;
     private final Dice dice;
+    private final Dice regrets;
     private final List<String> requests = new ArrayList<>();
 
     RestoreUsers(World world) {
         this.world = world;
         this.dice = new Dice(world.scenario().seed() ^ SALT).split();
+        this.regrets = new Dice(~world.scenario().seed() ^ SALT).split();
     }
 
     void begin() {
@@ -54,6 +57,7 @@ final class RestoreUsers {
                         .map(backup -> backup.key().name())
                         .toList();
                 ask(cluster, dice.chance(100) || names.isEmpty() ? "mistyped" : dice.pick(names));
+                mayRegret(cluster);
             }
         }
     }
@@ -66,6 +70,20 @@ final class RestoreUsers {
                 .toList();
         if (!clusters.isEmpty() && !backups.isEmpty()) {
             ask(chance.pick(clusters), chance.pick(backups).key().name());
+        }
+    }
+
+    /** A request can be withdrawn for seconds only, which a withdrawal at a random time hardly ever hits. */
+    private void mayRegret(Stored asked) {
+        long after = regrets.between(0, REGRET_MILLIS);
+        if (regrets.chance(400)
+                && world.timeline().nowMillis() + after < world.scenario().healMillis()) {
+            world.timeline()
+                    .after(
+                            after,
+                            () -> world.truth()
+                                    .cluster(asked.uid())
+                                    .ifPresent(cluster -> annotate(cluster, RestoreRequest.ANNOTATION, "")));
         }
     }
 

@@ -58,13 +58,20 @@ public final class Coverage extends Invariant {
 
     /** With {@code cluster-require-full-coverage}, a server must stop once it learns that it knows no live owner of some slot. */
     private boolean revealsAGap(ValkeyAction action, Server server) {
-        return action instanceof ValkeyAction.Forget forget
-                && "yes".equals(server.directives().get("cluster-require-full-coverage"))
-                && (server.report()
+        if (!"yes".equals(server.directives().get("cluster-require-full-coverage"))) {
+            return false;
+        }
+        return switch (action) {
+            case ValkeyAction.Forget forget ->
+                server.report()
                                 .view()
                                 .of(forget.forgotten())
                                 .filter(line -> !before.containsAll(line.slots()))
                                 .isPresent()
-                        || forget.forgotten().equals(Start.PLACEHOLDER));
+                        || forget.forgotten().equals(Start.PLACEHOLDER);
+            // A move takes time, in which the servers may notice a primary that has died before.
+            case ValkeyAction.MoveSlots _ -> !before.equals(SlotSet.ALL);
+            default -> false;
+        };
     }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.volumes;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.model.SlotSet;
+import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.VolumeAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.member.Volumes;
@@ -53,7 +54,9 @@ public final class RetireVolumesRule implements Rule.Repair {
             if (volume.terminating()
                     || volume.stranger().isPresent()
                     || UnwrittenVolumes.awaitsNextTry(volume, situation)
-                    || !volumes.user(volume).map(situation.missing()::remnant).orElse(true)) {
+                    || volumes.user(volume)
+                            .filter(user -> mayWrite(user, situation))
+                            .isPresent()) {
                 continue;
             }
             if (skipped.has(volume)) {
@@ -66,6 +69,12 @@ public final class RetireVolumesRule implements Rule.Repair {
         }
         unused.forEach((id, ofShard) ->
                 retire(situation.shards().getOrDefault(id, Shard.empty(id)), ofShard, situation, draft));
+    }
+
+    /** A replaced server that outlives its pod still takes over if its successor fails, and then its volume gets the newest writes. */
+    private static boolean mayWrite(Member user, Situation situation) {
+        return user.report() instanceof NodeReport.Reachable
+                || !situation.missing().remnant(user);
     }
 
     /** True for a claim that was still Pending when an earlier cluster of this name was deleted. No server has written to it. */

@@ -83,13 +83,13 @@ class StalledRollIT {
         int before = scenario.history().statuses(cluster.name()).size();
         scenario.faults().killTogether(List.of(cluster.member(2, true), cluster.member(2, false)));
         // The four others are ready, also the one that is to be replaced. The slots may be served again within the
-        // second.
+        // second. A step that is under way at the kill has views of the peers from before it.
         ClusterView told = Patience.untilFound(
                 TELLING,
                 "the lost members to be gone from the status",
                 () -> scenario.history().statuses(cluster.name()).stream()
                         .skip(before)
-                        .filter(view -> view.readyNodes() == 4)
+                        .filter(view -> view.readyNodes() == 4 && view.slotsAssigned() < 16_384)
                         .findFirst());
         assertThat(told.message())
                 .matches("(every copy of shard 2 was lost|no primary serves 546\\d slots of shard 2).*");

@@ -38,7 +38,8 @@ class StalledRollIT {
             writer.assertNothingLost();
         }
         canaries.assertAll();
-        checks.calm(Duration.ofSeconds(5));
+        // A resize that the kubelet had refused may be taken back just after the cluster has turned Active.
+        checks.calmWithin(Duration.ofSeconds(15), Duration.ofSeconds(5));
     }
 
     /** The user even deletes the pod that hangs, before the old value is back. */

@@ -23,7 +23,11 @@ public sealed interface Bootstrap {
 
         /** Returns the store from which that backup is read, once it is Completed. */
         public Store store(Backup backup) {
-            Store kept = backup.status().origin().orElseThrow().store();
+            return store(backup.status().origin().orElseThrow().store());
+        }
+
+        /** Returns the store that keeps the backup, with the service account that reads it for this restore. */
+        public Store store(Store kept) {
             return new Store(kept.place(), serviceAccountName.or(kept::serviceAccountName));
         }
     }

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.core.plan;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
@@ -125,6 +126,11 @@ public record ClusterStatus(
     /** Returns the restore or import that keeps clients from some shards, if there is one. */
     public Optional<Fill> unfinishedFill() {
         return details.fill().filter(Fill::isUnfinished);
+    }
+
+    /** Returns the request for a restore that lets clients only read, because the present data is backed up. */
+    public Optional<RestoreRequest> readOnlyRequest() {
+        return details.restoreRequest().filter(RestoreRequest::isReadOnly);
     }
 
     /** Returns which nodes were killed lately because they were out of memory, if this status says so. */

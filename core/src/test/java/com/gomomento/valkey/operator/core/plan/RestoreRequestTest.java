@@ -20,7 +20,6 @@ import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.plan.backup.StoreListing;
-import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import java.time.Duration;
 import java.util.List;
@@ -31,12 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restore into the running cluster: check, back up, close, replace, and never again (invariant S34). */
-class RestoreRequestTest {
-    private final BackupScene world = new BackupScene(Scene.active(2, 0));
-
-    RestoreRequestTest() {
-        world.backups.add(Backups.good("nightly", world.scene.uid, 5));
-    }
+class RestoreRequestTest extends RestoreRequestFixture {
 
     @Test
     void theClusterIsClosedOnlyAfterTheCheckAndTheBackup() {
@@ -103,16 +97,6 @@ class RestoreRequestTest {
     }
 
     @Test
-    void clientsWriteAgainAfterAMinuteWithoutAMover() {
-        ask("nightly");
-        finishMover();
-        finishMover();
-        world.pass(Duration.ofSeconds(61));
-
-        assertFails("clients could not write for a minute");
-    }
-
-    @Test
     void clientsKeepWritingWhileAnEarlierBackupRuns() {
         ask("nightly");
         world.add("hourly", world.scene.now, BackupStatus.NEW);
@@ -132,53 +116,6 @@ class RestoreRequestTest {
 
         assertThat(request().state()).isEqualTo(State.BACKING_UP);
         assertThat(world.movers).isEmpty();
-    }
-
-    @Test
-    void aStoreThatStopsAnsweringEndsTheRequestBeforeTheClusterIsClosed() {
-        ask("nightly");
-        finishMover();
-        finishMover();
-        for (int i = 0; i < 2; i++) {
-            world.report(Stage.FAILED, "the store does not answer");
-            world.steps(4);
-        }
-
-        assertFails("the store does not answer");
-    }
-
-    @Test
-    void theClusterOpensAgainIfTheMoverFailsBeforeItDeletesAKey() {
-        close("nightly");
-        world.report(new MoverReport(Stage.FAILED, "the store does not answer", MoverReport.Progress.NONE, true));
-
-        assertFails("the store does not answer");
-    }
-
-    @Test
-    void aLaterMoverProvesNothingAboutTheFirst() {
-        close("nightly");
-        world.report(Stage.FAILED, "the mover was killed");
-        world.steps(10);
-        world.report(new MoverReport(Stage.FAILED, "the store does not answer", MoverReport.Progress.NONE, true));
-        world.steps(3);
-
-        assertThat(request().state()).isEqualTo(State.RESTORING);
-    }
-
-    @Test
-    void theMoverOfAWithdrawnRequestNeverGetsAValidPassword() {
-        ask("nightly");
-        finishMover();
-        finishMover();
-        MoverTask withdrawn = world.tasks.getLast();
-        world.annotations.clear();
-        assertFails("was removed or changed");
-
-        close("nightly");
-
-        assertThat(world.tasks.getLast().servers().orElseThrow().password())
-                .isNotEqualTo(withdrawn.servers().orElseThrow().password());
     }
 
     @Test
@@ -241,56 +178,6 @@ class RestoreRequestTest {
         ask("nightly");
 
         assertFails("set spec.backup.store");
-    }
-
-    @Test
-    void aRequestCanBeWithdrawnOnlyUntilTheClusterIsClosed() {
-        ask("nightly");
-        world.annotations.clear();
-        assertFails("was removed or changed");
-
-        close("nightly");
-        world.annotations.clear();
-        world.backups.clear();
-        world.details = DeclarationDetails.NONE;
-        world.report(Stage.FAILED, "the mover was killed");
-        world.steps(10);
-
-        assertThat(world.job(MoverTask.Restore.class).id()).contains("uid-nightly");
-        finishMover();
-        assertThat(request().state()).isEqualTo(State.COMPLETED);
-    }
-
-    @Test
-    void aPausedClusterIsNotClosed() {
-        ask("nightly");
-        finishMover();
-        world.report(Stage.COMPLETED, "");
-        world.step();
-        world.scene.paused = true;
-        world.steps(5);
-
-        assertThat(status().unfinishedFill()).isEmpty();
-        assertThat(request().message()).startsWith("clients can only read until the cluster is no longer paused");
-    }
-
-    @Test
-    void aRequestThatHasWaitedForAWeekReplacesNothing() {
-        world.scene.paused = true;
-        ask("nightly");
-        world.pass(Duration.ofDays(7));
-        world.scene.paused = false;
-        assertFails("no progress for an hour");
-    }
-
-    @Test
-    void aMoverAtWorkKeepsNoRequestOfAPausedClusterAlive() {
-        ask("nightly");
-        world.report(Stage.CHECKING, "");
-        world.scene.paused = true;
-        world.pass(Duration.ofHours(2));
-        world.step();
-        assertThat(request().message()).contains("no progress for an hour");
     }
 
     @Test
@@ -391,58 +278,5 @@ class RestoreRequestTest {
         world.step();
 
         assertThat(world.movers).isEmpty();
-    }
-
-    private void ask(String backup) {
-        world.annotations.put(RestoreRequest.ANNOTATION, backup + " " + world.scene.uid + " " + world.scene.now);
-        world.steps(3);
-    }
-
-    private void close(String backup) {
-        ask(backup);
-        finishMover();
-        finishMover();
-        readyMover();
-        assertThat(request().state()).isEqualTo(State.RESTORING);
-    }
-
-    private void readyMover() {
-        world.report(Stage.COPYING, "");
-        world.steps(2);
-    }
-
-    private void finishMover() {
-        world.report(Stage.COMPLETED, "");
-        world.steps(8);
-    }
-
-    private void assertFails(String words) {
-        for (int step = 0; step < 5; step++) {
-            world.step();
-            assertThat(isAvailable() || status().state() != ClusterState.ACTIVE)
-                    .as("Active while clients can't write")
-                    .isTrue();
-        }
-        assertThat(request().state()).isEqualTo(State.FAILED);
-        assertThat(request().message()).contains("nothing was changed", words);
-        assertThat(status().state()).isEqualTo(ClusterState.ACTIVE);
-        assertThat(status().details().fill()).isEmpty();
-        assertThat(world.movers).isEmpty();
-    }
-
-    private static String advice(Plan plan) {
-        return plan.status().condition("NeedsAttention").orElseThrow().message();
-    }
-
-    private boolean isAvailable() {
-        return status().condition(ClusterStatus.AVAILABLE).orElseThrow().holds();
-    }
-
-    private RestoreRequest request() {
-        return status().details().restoreRequest().orElseThrow();
-    }
-
-    private ClusterStatus status() {
-        return world.published.orElseThrow();
     }
 }

@@ -28,7 +28,7 @@ class RunningBackupTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CHECKING, 0, 0, checking",
+        "CHECKING, 0, 0, preparing",
         "CHECKING, 25, 100, 25 % checked",
         "COPYING, 459, 1000, 45 % copied",
         "COPYING, 1200, 1000, 100 % copied",

@@ -164,6 +164,7 @@ public final class BackupViews implements AutoCloseable {
         private final ClusterDeclaration cluster;
         private final Mover mover;
         private final ObjectName pod;
+        private Optional<String> placedOn = Optional.empty();
 
         PodLogs(ClusterDeclaration cluster, Mover mover) {
             this.cluster = cluster;
@@ -171,8 +172,13 @@ public final class BackupViews implements AutoCloseable {
             this.pod = Names.mover(cluster.key(), mover.user());
         }
 
+        /** A pod never changes its Kubernetes node, so the API server is asked only until it has named one. */
         Optional<String> node() {
-            return api.get(ResourceKind.MOVER.path(pod)).body().at("spec").text("nodeName");
+            if (placedOn.isEmpty()) {
+                placedOn =
+                        api.get(ResourceKind.MOVER.path(pod)).body().at("spec").text("nodeName");
+            }
+            return placedOn;
         }
 
         @Override

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
  * <p>The stream must end where the file does. The reader does not close it.
  */
 public final class RdbReader {
+    /** How a snapshot begins that Valkey 9.2 has packed as a whole, with {@code rdbcompression lz4} or {@code zstd}. Only a server can read it. */
+    public static final String PACKED = "VCS";
 
     private static final Pattern HEADER = Pattern.compile("REDIS(\\d{4})|VALKEY(\\d{3})");
     private static final int HEADER_BYTES = 9;

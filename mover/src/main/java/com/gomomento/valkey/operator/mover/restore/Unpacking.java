@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.restore;
 
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,9 +15,6 @@ final class Unpacking extends InputStream {
 
     /** A frame with data, or one to skip, with which {@code pzstd} begins. */
     private static final Pattern ZSTD = Pattern.compile("\\(\u00b5/\u00fd|[P-_]\\*M\u0018");
-
-    /** Valkey 9.2 packs a whole snapshot in its own way with {@code rdbcompression lz4} or {@code zstd}. */
-    private static final String VALKEY_STREAM = "VCS";
 
     private static final Map<String, String> OTHERS =
             Map.of("PK\3\4", "zip", "BZh", "bzip2", "\u00fd7zXZ", "xz", "\4\"M\u0018", "lz4", "7z\u00bc\u00af", "7z");
@@ -48,7 +46,7 @@ final class Unpacking extends InputStream {
                         file.location() + " is packed with " + other.getValue() + "; unpack it, or use gzip or zstd");
             }
         }
-        if (start.startsWith(VALKEY_STREAM)) {
+        if (start.startsWith(RdbReader.PACKED)) {
             throw new Refusal(
                     file.location() + " was written with rdbcompression lz4 or zstd, which the mover can't read;"
                             + " load it into a server, set rdbcompression to yes there, and run SAVE");

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.sink;
 
+import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.mover.rdb.Entry;
 import com.gomomento.valkey.operator.mover.rdb.Quoting;
@@ -130,7 +131,7 @@ public record Primary(
         String remedy = "set " + databasesDirective(mode) + " to " + (database + 1L)
                 + " or more in spec.valkey of the ValkeyConfig";
         throw new Refusal("the data has keys in database " + database + ", which the servers lack; "
-                + (mode == Cluster.Mode.CLUSTER && isValkey8()
+                + (mode == Cluster.Mode.CLUSTER && isOlderThan(9, 0)
                         ? "use Standalone mode, or use Valkey 9 and " + remedy
                         : remedy));
     }
@@ -141,7 +142,7 @@ public record Primary(
         if (value.kind() == Value.Kind.HASH_WITH_TTLS) {
             requireFieldTtls(key.name());
         }
-        if (value.kind() == Value.Kind.PATH_HASH && (isValkey8() || version.matches("9\\.[01]\\..*"))) {
+        if (value.kind() == Value.Kind.PATH_HASH && isOlderThan(9, 2)) {
             throw new Refusal("the key " + Quoting.quote(key.name()) + " is a path hash, which Valkey " + version
                     + " can't hold; use Valkey 9.2 or later");
         }
@@ -160,7 +161,7 @@ public record Primary(
 
     /** Throws a {@link Refusal} unless the server can hold a TTL on a field of this hash. */
     void requireFieldTtls(byte[] hash) {
-        if (isValkey8()) {
+        if (isOlderThan(9, 0)) {
             throw new Refusal("the hash " + Quoting.quote(hash) + " has fields with a TTL, which Valkey " + version
                     + " can't hold; use Valkey 9 or later");
         }
@@ -173,7 +174,7 @@ public record Primary(
                 + (mode == Cluster.Mode.CLUSTER ? ", or add shards" : ""));
     }
 
-    private boolean isValkey8() {
-        return version.startsWith("8.");
+    private boolean isOlderThan(int major, int minor) {
+        return ServerVersion.parse(version).compareTo(new ServerVersion(major, minor, 0)) < 0;
     }
 }

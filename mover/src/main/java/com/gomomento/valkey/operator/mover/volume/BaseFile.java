@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.volume;
 
+import com.gomomento.valkey.operator.mover.rdb.RdbReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -22,9 +23,6 @@ final class BaseFile {
     private static final int INTEGER = 0xC0;
     private static final int LONGEST_EMPTY = 4096;
 
-    /** Valkey 9.2 packs a whole snapshot with {@code rdbcompression lz4} or {@code zstd}. Only a server can check such a file. */
-    private static final String PACKED = "VCS";
-
     private BaseFile() {}
 
     /** Throws if the file does not begin and end like a base. With {@code aof-use-rdb-preamble no}, a base consists of commands. */
@@ -35,7 +33,8 @@ final class BaseFile {
             whole = base.bytes() >= HEADER + TRAILER && (base.read(base.bytes() - TRAILER, 1)[0] & 0xFF) == END;
         } else if (head.startsWith("*") || head.startsWith("#")) {
             whole = base.read(base.bytes() - 1, 1)[0] == '\n';
-        } else if (head.startsWith(PACKED) || (head.isEmpty() && base.name().endsWith(".aof"))) {
+        } else if (head.startsWith(RdbReader.PACKED)
+                || (head.isEmpty() && base.name().endsWith(".aof"))) {
             whole = true;
         } else {
             throw new Damage(base.name() + " is wrong at byte 0");
@@ -53,7 +52,7 @@ final class BaseFile {
         String text = new String(base.read(0, LONGEST_EMPTY), StandardCharsets.ISO_8859_1);
         if (!isSnapshot(text)) {
             return text.isEmpty()
-                    || text.startsWith(PACKED)
+                    || text.startsWith(RdbReader.PACKED)
                     || (text.startsWith("#") && text.indexOf('\n') == text.length() - 1);
         }
         int at = HEADER;

@@ -26,7 +26,7 @@ final class BackupWords {
                 : (counts.bytes() >> 20) + " MiB";
         String stage = switch (report.stage()) {
             case STARTING -> "starting the mover";
-            case CHECKING -> counts.bytes() == 0 ? "checking" : amount + " checked";
+            case CHECKING -> counts.bytes() == 0 ? "preparing" : amount + " checked";
             case COPYING -> amount + " copied";
             case FOLLOWING -> counts.lagBytes() + " bytes behind, ready for the cut-over";
             case CUTTING_OVER -> "cutting over";

@@ -150,12 +150,8 @@ sealed interface FillSource {
                             : "ValkeyBackup " + backup.name()
                                     + " has failed or expired; name another one in spec.bootstrap.restore.backupRef");
         }
-        Store store = Expiry.store(backup, situation.spec());
         return new Known(
-                restore(
-                        backup,
-                        new Store(store.place(), named.serviceAccountName().or(store::serviceAccountName)),
-                        SlotSet.EMPTY),
+                restore(backup, named.store(Expiry.store(backup, situation.spec())), SlotSet.EMPTY),
                 "restoring backup " + backup.name(),
                 Optional.of(backup.takenOrCreatedAt()));
     }

@@ -47,7 +47,11 @@ public final class Filling {
 
     /** True if the published status lets clients only read, because the present data is backed up for a restore. */
     public static boolean isReadOnly(Situation situation) {
-        return preparing(situation).filter(RestoreRequest::isReadOnly).isPresent();
+        return situation
+                .cluster()
+                .published()
+                .flatMap(ClusterStatus::readOnlyRequest)
+                .isPresent();
     }
 
     /** Returns what the user wants for slots whose data is lost. */

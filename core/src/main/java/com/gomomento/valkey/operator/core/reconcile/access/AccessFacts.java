@@ -1,7 +1,6 @@
 package com.gomomento.valkey.operator.core.reconcile.access;
 
 import com.gomomento.valkey.operator.core.backup.Fill;
-import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
@@ -92,10 +91,7 @@ record AccessFacts(
 
     /** True while the present data is backed up for a restore. */
     boolean isReadOnly() {
-        return published
-                .flatMap(status -> status.details().restoreRequest())
-                .filter(RestoreRequest::isReadOnly)
-                .isPresent();
+        return published.flatMap(ClusterStatus::readOnlyRequest).isPresent();
     }
 
     /** True if a member's shard is being filled, or may be. A server can outlive its pod, and must not be opened for that. */

@@ -83,10 +83,7 @@ public final class ChangeGate {
                         .map(Backup::name)
                         .toList(),
                 cluster.published().flatMap(status -> status.details().backup()).flatMap(BackupSummary::lastLoss),
-                cluster.published()
-                        .flatMap(status -> status.details().restoreRequest())
-                        .filter(RestoreRequest::isReadOnly)
-                        .map(RestoreRequest::attempt),
+                cluster.published().flatMap(ClusterStatus::readOnlyRequest).map(RestoreRequest::attempt),
                 cluster.published()
                         .flatMap(ClusterStatus::unfinishedFill)
                         .map(fill -> List.of(fill.user(), fill.lost(), fill.attempt())));

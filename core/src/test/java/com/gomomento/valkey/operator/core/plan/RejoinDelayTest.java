@@ -4,6 +4,7 @@ import static com.gomomento.valkey.operator.core.plan.Plans.actions;
 import static com.gomomento.valkey.operator.core.plan.Plans.comesTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.observe.OpenSlot;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.MoveSlots;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction.SetDirectives;
@@ -59,6 +60,22 @@ class RejoinDelayTest {
     @Test
     void primariesThatCanHoldAnElectionKeepTheirTimeOut() {
         assertThat(timeouts(refusing(3))).isEmpty();
+    }
+
+    @Test
+    void inANewClusterFewerThanHalfOfThePrimariesHaveTheShortTimeOut() {
+        Scene scene = refusing(3);
+        scene.published = Optional.of(ClusterState.CREATING);
+        scene.node(1, 0).clusterOk = false;
+        assertThat(timeouts(scene)).containsExactly("499");
+
+        scene.node(0, 0).tells.put(TIMEOUT, "499");
+        assertThat(timeouts(scene)).isEmpty();
+
+        scene.node(0, 0).clusterOk = true;
+        assertThat(timeouts(scene)).containsExactly("5000");
+        scene.node(0, 0).tells.put(TIMEOUT, "5000");
+        assertThat(timeouts(scene)).containsExactly("499");
     }
 
     @Test

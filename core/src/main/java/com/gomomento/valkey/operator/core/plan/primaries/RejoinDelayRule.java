@@ -1,7 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.primaries;
 
+import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.observe.MemberBelief;
+import com.gomomento.valkey.operator.core.plan.ClusterStatus;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.note.NodeTimeout;
@@ -11,14 +13,17 @@ import com.gomomento.valkey.operator.core.plan.situation.RejoinDelay;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import com.gomomento.valkey.operator.core.plan.situation.Succession;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Gap: the primaries of one or two shards refuse clients for 5 s after a takeover or a cut, because they have seen no majority.
+ * Gap: a primary refuses clients for 5 s, because it has seen no majority: in a new cluster before it got its slots, or with one or two
+ * shards after a takeover or a network partition.
  *
  * <p>Action: lower {@code cluster-node-timeout} on such a primary, which cuts the wait to 0.5 s, and set it back as soon as it serves.
  *
- * <p>Evidence: no member is silent, and the primary sees each slot at its owner, so it has nothing left to learn. So few primaries
- * can hold no election, however short the time-out is. A time-out that the user has set is left alone.
+ * <p>Evidence: no member is silent, and the primary sees each slot at its owner, so it has nothing left to learn. In a new
+ * cluster it need only be its own shard's owner. Too few primaries
+ * have the short time-out to cause an election. A time-out that the user has set is left alone.
  *
  * <p>Guard: the node id.
  *
@@ -30,8 +35,13 @@ public final class RejoinDelayRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        // A primary is called failed only if most primaries miss it. With one or two shards, that can't happen.
+        long room = situation.shards().size() <= MOST_SHARDS
+                ? MOST_SHARDS
+                : situation.shards().size() / 2;
+        room -= situation.live().stream().filter(RejoinDelay.SHORT::isOf).count();
         for (Member member : situation.live()) {
-            if (waitsInVain(member, situation)) {
+            if (waitsInVain(member, situation) && (RejoinDelay.SHORT.isOf(member) || room-- > 0)) {
                 change(member, RejoinDelay.USUAL, RejoinDelay.SHORT, draft);
             } else {
                 change(member, RejoinDelay.SHORT, RejoinDelay.USUAL, draft);
@@ -51,15 +61,27 @@ public final class RejoinDelayRule implements Rule.Repair {
     private static boolean waitsInVain(Member primary, Situation situation) {
         return !primary.serves()
                 && primary.ownsSlots()
-                && situation.hasBeenActive()
                 && !situation.spec().isStandalone()
-                && situation.spec().failover().isFast()
-                && situation.shards().size() <= MOST_SHARDS
+                && (isOfNewCluster(primary, situation)
+                        || (isSmallAndFast(primary, situation) && knowsAllOwners(primary, situation)))
                 && !situation.slotsMove()
                 && situation.members().values().stream().noneMatch(Member::unheard)
-                && Succession.voters(primary).size() <= MOST_SHARDS
-                && knowsAllOwners(primary, situation)
                 && !hasUsersTimeout(primary, situation);
+    }
+
+    private static boolean isOfNewCluster(Member primary, Situation situation) {
+        return situation.cluster().published().map(ClusterStatus::state).equals(Optional.of(ClusterState.CREATING))
+                && primary.start().isEmpty()
+                && situation.shardOf(primary).owner().filter(primary::is).isPresent();
+    }
+
+    private static boolean isSmallAndFast(Member primary, Situation situation) {
+        return situation.hasBeenActive()
+                && situation.spec().failover().isFast()
+                && Math.max(
+                                situation.shards().size(),
+                                Succession.voters(primary).size())
+                        <= MOST_SHARDS;
     }
 
     private static boolean knowsAllOwners(Member primary, Situation situation) {

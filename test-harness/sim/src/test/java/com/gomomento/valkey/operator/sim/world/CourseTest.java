@@ -34,6 +34,26 @@ class CourseTest {
         assertThat(result.counters()).containsKey("said cluster formed, transitioning to Active");
     }
 
+    /** A server that gets its slots more than 2 s after its start would refuse clients for 5 s. */
+    @Test
+    void aNewClusterIsActiveSoonAfterItsSlotsAreAssigned() {
+        for (int seed = 1; seed <= 10; seed++) {
+            List<Trace.Line> lines = Course.run(Scenarios.read("seed=" + seed + " heal=0 cluster=cache shards=3"), true)
+                    .trace()
+                    .lines();
+            assertThat(firstAt(lines, "cluster formed") - firstAt(lines, "slots assigned"))
+                    .isLessThan(3_000);
+        }
+    }
+
+    private static long firstAt(List<Trace.Line> lines, String words) {
+        return lines.stream()
+                .filter(line -> line.what().contains(words))
+                .findFirst()
+                .orElseThrow()
+                .millis();
+    }
+
     @Test
     void twoOperatorsAtOnceFormAClusterAsOneDoes() {
         Scenario one = calm(3, 1);

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.check;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.ClusterStatus;
+import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.volume.VolumeNotes;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.PersistentVolumes;
@@ -160,6 +161,14 @@ public final class NoSilentLoss extends Invariant {
         return truth().roster().existing(primary.clusterUid()).stream()
                 .anyMatch(other ->
                         !other.equals(primary) && other.server().ownSlots().intersects(slots));
+    }
+
+    /** A replica may have come into sync since the last moment, and take over before the next one. */
+    @Override
+    public void beforeCommand(ValkeyAction action, Server server) {
+        if (action instanceof ValkeyAction.Failover) {
+            moment();
+        }
     }
 
     @Override

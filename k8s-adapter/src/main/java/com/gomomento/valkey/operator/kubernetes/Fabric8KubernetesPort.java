@@ -16,6 +16,7 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubeletPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
+import com.gomomento.valkey.operator.core.port.LeasePort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
 import com.gomomento.valkey.operator.core.port.RolloutPort;
@@ -47,6 +48,7 @@ import com.gomomento.valkey.operator.kubernetes.write.InternalSecretWriter;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesActions;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesLoadPort;
 import com.gomomento.valkey.operator.kubernetes.write.KubernetesRolloutPort;
+import com.gomomento.valkey.operator.kubernetes.write.Leases;
 import com.gomomento.valkey.operator.kubernetes.write.MoverImage;
 import com.gomomento.valkey.operator.kubernetes.write.ObjectWriter;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
@@ -195,6 +197,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
      */
     public boolean awaitSynced(Duration patience) throws InterruptedException {
         return watches.awaitSynced(patience);
+    }
+
+    /** True once all kinds have been listed. */
+    public boolean isSynced() {
+        return watches.synced();
     }
 
     /** The state of each watch. */
@@ -349,6 +356,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     /** Gives these environment variables to each new mover, for example {@code HTTPS_PROXY}. */
     public void runMoversWith(Map<String, String> environment) {
         backups.runMoversWith(environment);
+    }
+
+    /** Returns the Lease in the namespace of this pod, which is the operator's own. */
+    public LeasePort lease(String namespace, String pod, InstantSource clock) {
+        return new Leases(api, new ObjectName(namespace, pod), clock);
     }
 
     /** Returns the port for utilization and autoscaling. Use it only after {@link #awaitSynced} returned true. */

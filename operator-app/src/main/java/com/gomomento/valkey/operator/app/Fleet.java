@@ -11,9 +11,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,6 +39,7 @@ final class Fleet implements AutoCloseable {
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_WAKES = Duration.ofMillis(10);
 
     private static final Logger LOG = LoggerFactory.getLogger("operator.controller");
     private final Step loop;
@@ -88,6 +91,15 @@ final class Fleet implements AutoCloseable {
             runner.changed = true;
             starts.hurry(runner.start);
         }
+    }
+
+    /** Makes the loop of each cluster run soon, one after the other. A thousand steps at once would miss the answers of their servers. */
+    synchronized void wakeAll(String reason) {
+        List<Runner> all = List.copyOf(runners.values());
+        Thread.startVirtualThread(() -> all.forEach(runner -> {
+            runner.mailbox.put(reason);
+            LockSupport.parkNanos(BETWEEN_WAKES.toNanos());
+        }));
     }
 
     /** Queues the first step of a cluster that was only protected. It comes last, unless the cluster is unhealthy or has changed. */

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.app;
 import com.gomomento.valkey.operator.core.plan.Planner;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.reconcile.Leadership;
 import com.gomomento.valkey.operator.core.reconcile.LoadLoop;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.core.reconcile.RolloutLoop;
@@ -21,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,13 +103,24 @@ public final class Main {
         Journal journal = metrics.map(kept -> kept.counting(new SlfJournal())).orElseGet(SlfJournal::new);
         Planning planning = metrics.map(Metrics::planning).orElse(Planner::plan);
         ReconcileLoop loop = new ReconcileLoop(kubernetes, valkey, journal, config.defaultZoneSpread(), planning);
+        Clock clock = Clock.systemUTC();
+        Leadership leadership =
+                new Leadership(kubernetes.lease(ownNamespace(), ownPod(), clock), ownPod(), journal, clock);
+        loop.follow(leadership);
+        metrics.ifPresent(kept -> kept.watch(leadership::leads));
         Fleet fleet = new Fleet(
                 metrics.map(counting -> counting.counted(loop)).orElse(loop::step),
                 loop::protect,
-                key -> new Sampler(key, new LoadLoop(key, kubernetes.load(), valkey, journal), Clock.systemUTC()),
+                key -> new Sampler(
+                        key, new LoadLoop(key, kubernetes.load(), valkey, journal), leadership::leads, clock),
                 starts,
-                Clock.systemUTC());
-        Runtime.getRuntime().addShutdownHook(new Thread(fleet::close, "shutdown"));
+                clock);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(fleet, leadership), "shutdown"));
+        // A virtual thread would wait behind the steps of a large fleet, and the Lease would expire.
+        Thread.ofPlatform()
+                .daemon()
+                .name("lease")
+                .start(() -> repeat(() -> leadership.step(kubernetes.isSynced(), () -> fleet.wakeAll("lead changed"))));
         loop.watchNodes(key -> fleet.wake(key, "primary is silent"));
         config.watchNamespace().ifPresent(kubernetes::restrictTo);
         config.moverImage()
@@ -114,7 +129,14 @@ public final class Main {
         kubernetes.start(fleet::wake);
         Thread.ofVirtual().name("heap").start(new HeapTrimmer());
         RolloutLoop rollouts = new RolloutLoop(kubernetes, journal, key -> fleet.wake(key, "turn in rollout changed"));
-        Thread.ofVirtual().name("rollouts").start(() -> followRollouts(rollouts));
+        Thread.ofVirtual()
+                .name("rollouts")
+                .start(() -> repeat(() -> {
+                    if (leadership.leads()) {
+                        rollouts.step(Instant.now());
+                    }
+                    return RolloutLoop.EVERY;
+                }));
         while (true) {
             Thread.sleep(HEALTH_CHECK);
             memory.check(Instant.now());
@@ -131,14 +153,24 @@ public final class Main {
         }
     }
 
-    private static void followRollouts(RolloutLoop loop) {
+    /** An API server that does not answer must not keep the process from ending. */
+    private static void stop(Fleet fleet, Leadership leadership) {
+        fleet.close();
+        var _ = CompletableFuture.runAsync(leadership::release, Thread::startVirtualThread)
+                .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** Takes steps for ever. Each returns the pause before the next. */
+    private static void repeat(Supplier<Duration> step) {
         while (true) {
+            Duration pause = Duration.ofSeconds(1);
             try {
-                loop.step(Instant.now());
+                pause = step.get();
             } catch (RuntimeException e) {
                 LOG.atError().setCause(e).log("broken invariant, requeuing");
             }
-            LockSupport.parkNanos(RolloutLoop.EVERY.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /** The operator's own metrics. No label names a cluster, so their number is fixed and the port tells nothing about tenants. */
 final class Metrics {
@@ -58,6 +59,7 @@ final class Metrics {
             .labelNames("action")
             .withoutExemplars()
             .register(registry);
+    private volatile BooleanSupplier leads = () -> true;
 
     Metrics() {
         // A counter that first appears with the value 1 has no increase, so an alert would miss the first failover.
@@ -82,6 +84,16 @@ final class Metrics {
                 .name("valkey_operator_memory_used_ratio")
                 .help("How much of its memory for clusters the operator has used. It warns from 0.65.")
                 .callback(gauge -> gauge.call(memory.used()))
+                .register(registry);
+    }
+
+    /** Adds the gauge that says whether this operator leads. */
+    void watch(BooleanSupplier leading) {
+        leads = leading;
+        GaugeWithCallback.builder()
+                .name("valkey_operator_leader")
+                .help("1 if this operator leads, and 0 if it stands by.")
+                .callback(gauge -> gauge.call(leading.getAsBoolean() ? 1 : 0))
                 .register(registry);
     }
 
@@ -110,7 +122,7 @@ final class Metrics {
         return (key, ledger, clock, rest) -> {
             try (var _ = reconciles.startTimer()) {
                 ReconcileLoop.Outcome outcome = loop.step(key, ledger, clock, rest);
-                if (outcome.gone()) {
+                if (outcome.gone() || !leads.getAsBoolean()) {
                     waiting.remove(key);
                 }
                 return outcome;

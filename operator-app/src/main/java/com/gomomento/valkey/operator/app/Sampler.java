@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
-/** Runs the {@link LoadLoop} of one cluster by the clock, until its thread is interrupted. */
-record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
+/** Runs the {@link LoadLoop} of one cluster by the clock while the operator leads, until its thread is interrupted. */
+record Sampler(ClusterKey key, LoadLoop loop, BooleanSupplier leads, Clock clock) implements Runnable {
 
     /** Rates need two samples. So the second sample is the first that is published, and it follows after this shorter interval. */
     private static final Duration FIRST_INTERVAL = LoadLoop.EVERY.dividedBy(2);
@@ -56,7 +57,9 @@ record Sampler(ClusterKey key, LoadLoop loop, Clock clock) implements Runnable {
 
     private void step() {
         try {
-            loop.step(clock.instant());
+            if (leads.getAsBoolean()) {
+                loop.step(clock.instant());
+            }
         } catch (RuntimeException e) {
             Fleet.logBug(key, e);
         }

@@ -155,6 +155,11 @@ public record KubernetesView(
         return with(pods, surroundings, details.withReaderImage(image));
     }
 
+    /** Returns a copy with this {@link ViewDetails#onlyOperator}. */
+    public KubernetesView withOnlyOperator(boolean only) {
+        return with(pods, surroundings, details.withOnlyOperator(only));
+    }
+
     /** Returns a copy with these labels of objects, and these leftovers. */
     public KubernetesView withObjects(ObjectView objects) {
         return with(pods, surroundings, details.withObjects(Optional.of(objects)));

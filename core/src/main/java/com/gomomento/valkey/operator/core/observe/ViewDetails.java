@@ -11,26 +11,29 @@ import java.util.Optional;
 public final class ViewDetails {
 
     /** The adapter supports none of these objects. */
-    public static final ViewDetails NONE =
-            new ViewDetails(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    public static final ViewDetails NONE = new ViewDetails(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     private final Optional<ClientObjects> clientObjects;
     private final Optional<BackupView> backups;
     private final Optional<VolumeView> volumes;
     private final Optional<ObjectView> objects;
     private final Optional<String> readerImage;
+    private final boolean onlyOperator;
 
     private ViewDetails(
             Optional<ClientObjects> clientObjects,
             Optional<BackupView> backups,
             Optional<VolumeView> volumes,
             Optional<ObjectView> objects,
-            Optional<String> readerImage) {
+            Optional<String> readerImage,
+            boolean onlyOperator) {
         this.clientObjects = clientObjects;
         this.backups = backups;
         this.volumes = volumes;
         this.objects = objects;
         this.readerImage = readerImage;
+        this.onlyOperator = onlyOperator;
     }
 
     /** Returns the objects by which clients find the cluster; empty if the adapter can't write such objects. */
@@ -40,7 +43,7 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #clientObjects}. */
     public ViewDetails withClientObjects(Optional<ClientObjects> other) {
-        return new ViewDetails(other, backups, volumes, objects, readerImage);
+        return new ViewDetails(other, backups, volumes, objects, readerImage, onlyOperator);
     }
 
     /** Returns the cluster's ValkeyBackups and movers; empty if the adapter can't read them. */
@@ -50,7 +53,7 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #backups}. */
     public ViewDetails withBackups(Optional<BackupView> other) {
-        return new ViewDetails(clientObjects, other, volumes, objects, readerImage);
+        return new ViewDetails(clientObjects, other, volumes, objects, readerImage, onlyOperator);
     }
 
     /** Returns the cluster's volumes; empty if the adapter can't list them. */
@@ -60,7 +63,7 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #volumes}. */
     public ViewDetails withVolumes(Optional<VolumeView> other) {
-        return new ViewDetails(clientObjects, backups, other, objects, readerImage);
+        return new ViewDetails(clientObjects, backups, other, objects, readerImage, onlyOperator);
     }
 
     /** Returns the labels of the cluster's objects, and what an earlier cluster has left; empty if the adapter can't write those. */
@@ -70,7 +73,7 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #objects}. */
     public ViewDetails withObjects(Optional<ObjectView> other) {
-        return new ViewDetails(clientObjects, backups, volumes, other, readerImage);
+        return new ViewDetails(clientObjects, backups, volumes, other, readerImage, onlyOperator);
     }
 
     /** Returns the image of the pods that read volumes; empty if it is unknown, or if the adapter runs no {@linkplain VolumeReader#isTrial trial} of it. */
@@ -80,7 +83,17 @@ public final class ViewDetails {
 
     /** Returns a copy with another {@link #readerImage}. */
     public ViewDetails withReaderImage(Optional<String> other) {
-        return new ViewDetails(clientObjects, backups, volumes, objects, other);
+        return new ViewDetails(clientObjects, backups, volumes, objects, other, onlyOperator);
+    }
+
+    /** True if it is known that no second operator runs. */
+    public boolean onlyOperator() {
+        return onlyOperator;
+    }
+
+    /** Returns a copy with another {@link #onlyOperator}. */
+    public ViewDetails withOnlyOperator(boolean other) {
+        return new ViewDetails(clientObjects, backups, volumes, objects, readerImage, other);
     }
 
     @Override
@@ -90,17 +103,18 @@ public final class ViewDetails {
                 && backups.equals(that.backups)
                 && volumes.equals(that.volumes)
                 && objects.equals(that.objects)
-                && readerImage.equals(that.readerImage);
+                && readerImage.equals(that.readerImage)
+                && onlyOperator == that.onlyOperator;
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(clientObjects, backups, volumes, objects, readerImage);
+        return Objects.hash(clientObjects, backups, volumes, objects, readerImage, onlyOperator);
     }
 
     @Override
     public String toString() {
         return "ViewDetails[clientObjects=" + clientObjects + ", backups=" + backups + ", volumes=" + volumes
-                + ", objects=" + objects + ", readerImage=" + readerImage + "]";
+                + ", objects=" + objects + ", readerImage=" + readerImage + ", onlyOperator=" + onlyOperator + "]";
     }
 }

@@ -14,7 +14,9 @@ import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
+import com.gomomento.valkey.operator.core.plan.StandbyPlanner;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.ClusterEvent;
 import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
@@ -35,7 +37,6 @@ import com.gomomento.valkey.operator.core.reconcile.step.Results;
 import com.gomomento.valkey.operator.core.reconcile.step.RolloutStep;
 import com.gomomento.valkey.operator.core.reconcile.step.ServerTargets;
 import com.gomomento.valkey.operator.core.reconcile.step.SlotSurvey;
-import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -51,7 +52,7 @@ final class ClusterStep {
     private final ValkeyPort valkey;
     private final Journal journal;
     private final Planning planning;
-    private final UndoneWrites undone;
+    private final Optional<Leadership> leadership;
     private final DivergenceSurvey divergences;
     private final KubernetesPort.Present cluster;
     private final Instant now;
@@ -93,7 +94,7 @@ final class ClusterStep {
         this.valkey = nodes.sparing(setup.valkey());
         this.journal = setup.journal();
         this.planning = setup.planning();
-        this.undone = setup.undone();
+        this.leadership = setup.leadership();
         this.divergences = setup.divergences();
         this.cluster = cluster;
         this.ledger = ledger;
@@ -158,13 +159,18 @@ final class ClusterStep {
                         .isPresent();
     }
 
+    /** True if held connections report each primary that falls silent. A standby needs to know nothing else. */
+    boolean reportsSilence() {
+        return nodes.isActive();
+    }
+
     /** See {@link ReconcileLoop#protect}. */
     boolean protect() {
         return urgent.watchRecorded(cluster.view(), this::observe);
     }
 
-    void handOver() {
-        urgent.handOver(cluster.view());
+    void handOver(boolean alsoDeletedPods) {
+        urgent.handOver(cluster.view(), alsoDeletedPods);
     }
 
     /** Asks the servers, but only once in a step. Asking a silent server again would delay its failover. */
@@ -174,6 +180,7 @@ final class ClusterStep {
             Observation seen = PodlessServers.observe(context.valkey(), context.targets(), tls, view, ledger.endings());
             Observation whole = standalone.map(shard -> shard.whole(seen)).orElse(seen);
             answers = Optional.of(ChangedDefaults.withoutUnchanged(whole, context.targets()));
+            leadership.ifPresent(known -> known.count(context.key(), seen));
         }
         return answers.get();
     }
@@ -183,10 +190,16 @@ final class ClusterStep {
         return LateObservations.putOff(context, cluster, seen, urgent.noted());
     }
 
-    void elect(Observation seen) {
-        standalone.ifPresent(StandaloneShard::endSuperseded);
+    /** Only the lead stops a former primary, because its last answer is the evidence of lost writes, and only the lead reports them. */
+    void elect(Observation seen, boolean leads) {
+        if (leads) {
+            standalone.ifPresent(StandaloneShard::endSuperseded);
+        }
         urgent.watch(seen);
-        nodes.checkKubelets(seen, journal).ifPresent(event -> kubernetes.announce(cluster.declaration(), event));
+        Optional<ClusterEvent> warning = nodes.checkKubelets(seen, journal);
+        if (leads) {
+            warning.ifPresent(event -> kubernetes.announce(cluster.declaration(), event));
+        }
         valkey.keep(context.key(), ServerTargets.addresses(cluster.view(), context.targets()));
         ledger = LateObservations.forget(urgent.noted());
     }
@@ -196,7 +209,9 @@ final class ClusterStep {
         AccessStep.Result access = AccessStep.run(context, kubernetes, cluster, resolution, seen.reports(), ledger);
         spentOnAccess = Duration.between(begun, context.now());
         ledger = access.ledger();
-        return nodes.addFindings(new Observation(seen.kubernetes(), seen.reports(), access.report()));
+        KubernetesView view = seen.kubernetes()
+                .withOnlyOperator(leadership.filter(Leadership::isAlone).isPresent());
+        return nodes.addFindings(new Observation(view, seen.reports(), access.report()));
     }
 
     Plan plan(Observation seen) {
@@ -210,6 +225,17 @@ final class ClusterStep {
         // The reports have grown older while users and certificates were kept.
         plannedAt = context.now().minus(spentOnAccess);
         return RolloutStep.addTo(plan, kubernetes, cluster);
+    }
+
+    Observation withLostNodes(Observation seen) {
+        return nodes.addFindings(seen);
+    }
+
+    Plan planFailovers(Observation seen) {
+        Plan plan = StandbyPlanner.plan(cluster.declaration(), resolution, seen, cluster.published(), ledger, now);
+        plan.events().forEach(journal::record);
+        plannedAt = context.now();
+        return urgentPart(plan, seen).orElse(plan);
     }
 
     private Plan planWith(Ledger known, Observation observation) {
@@ -242,7 +268,6 @@ final class ClusterStep {
                 kubernetes.backups().orElseThrow(),
                 inForce,
                 new ChangeGate(kubernetes, cluster),
-                undone,
                 actions,
                 after);
         return new Outcome(
@@ -255,7 +280,7 @@ final class ClusterStep {
     Outcome execute(Plan plan, Observation observation, boolean allowed) {
         Results results = allowed
                 ? new Execution(context, kubernetes, inForce, observation, new ChangeGate(kubernetes, cluster))
-                        .run(plan, plannedAt, undone)
+                        .run(plan, plannedAt)
                 : new Results(new LinkedHashMap<>());
         Ledger noted = results.noteIn(plan.ledger(), context.now());
         return new Outcome(urgent.exposeHangs(noted, observation), results.requeue(plan.requeueAfter()), false);

@@ -25,14 +25,11 @@ import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.reconcile.step.PortNeeds;
 import com.gomomento.valkey.operator.core.reconcile.step.TurningPoints;
-import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The phases of one step, in their order. {@link ClusterStep} has what each does. */
 record Phases(
@@ -41,12 +38,18 @@ record Phases(
         Journal journal,
         ZoneSpread defaultZoneSpread,
         Planning planning,
-        UndoneWrites undone,
+        Optional<Leadership> leadership,
         DivergenceSurvey divergences,
         Optional<Inquiries> inquiries) {
 
     private static final Duration UNDECODABLE_POLL = Duration.ofSeconds(30);
-    private static final Duration TURN_POLL = Duration.ofMillis(500);
+
+    /** A standby seldom looks by itself, because its watches and its held connections report each primary that fails. */
+    private static final Duration STANDBY_POLL = Duration.ofMinutes(5);
+
+    Phases with(Optional<Leadership> lease, Optional<Inquiries> running) {
+        return new Phases(kubernetes, valkey, journal, defaultZoneSpread, planning, lease, divergences, running);
+    }
 
     /**
      * Takes one step. A comment says why each write before the plan can't wait for it.
@@ -78,7 +81,7 @@ record Phases(
                 .orElseGet(() -> new ClusterStep(
                         this, cluster, ledger.of(cluster.declaration().uid(), now), now, clock));
         // 4. Hand over. The kubelet is already ending the primary of a deleted pod.
-        step.handOver();
+        step.handOver(true);
         // 5. Observe.
         Observation answers = step.observe();
         Optional<Outcome> tooLate = step.putOff(answers);
@@ -87,7 +90,7 @@ record Phases(
             return tooLate.get();
         }
         // 6. Elect. Clients of a crashed primary wait, and the next phase may take seconds.
-        step.elect(answers);
+        step.elect(answers, true);
         // 7. Keep access. Only a server can judge ACL rules and TLS files.
         Observation observation = step.keepAccess(answers);
         if (rest.hasSeen(cluster, observation, step.now())) {
@@ -114,9 +117,9 @@ record Phases(
         // 9. Execute, and expose hangs to their kubelets.
         Outcome executed = step.execute(plan, observation, true);
         // 10. Publish.
-        Outcome published = publishInTurn(step, plan, executed);
+        publish(cluster.declaration(), cluster.published(), plan);
         // 11. Move data.
-        Outcome outcome = step.moveData(plan, observation, published);
+        Outcome outcome = step.moveData(plan, observation, executed);
         // No watch reports what this step has written itself.
         if (Rest.mayFollow(cluster, observation, plan, outcome)
                 && kubernetes.observe(key).equals(cluster)) {
@@ -128,6 +131,30 @@ record Phases(
         return outcome;
     }
 
+    /** Takes the step of a standby. It has phases 2, 4, 5, 6, 8 and 9, and each does only what a failover needs. */
+    Outcome standBy(ClusterKey key, Ledger ledger, InstantSource clock) {
+        KubernetesPort.Snapshot read = kubernetes.observe(key);
+        if (!(read instanceof Present cluster)
+                || isBeingAdopted(key)
+                || PortNeeds.unmet(cluster, kubernetes, valkey).isPresent()) {
+            forget(key);
+            return new Outcome(Ledger.EMPTY, STANDBY_POLL, read instanceof KubernetesPort.Gone);
+        }
+        Instant now = clock.instant();
+        ClusterStep step =
+                new ClusterStep(this, cluster, ledger.of(cluster.declaration().uid(), now), now, clock);
+        step.handOver(false);
+        Observation answers = step.observe();
+        return step.putOff(answers).orElseGet(() -> {
+            step.elect(answers, false);
+            Observation observation = step.withLostNodes(answers);
+            Plan plan = step.planFailovers(observation);
+            Outcome outcome = step.execute(plan, observation, true);
+            boolean sleeps = step.reportsSilence() && Rest.mayFollow(cluster, observation, plan, outcome);
+            return sleeps ? new Outcome(outcome.ledger(), STANDBY_POLL, false) : outcome;
+        });
+    }
+
     /** Returns when to step again while the cluster is being adopted from v0.6, or given back. Empty if it is the planner's. */
     private Optional<Duration> adopt(ClusterKey key, Instant now) {
         return kubernetes
@@ -135,11 +162,20 @@ record Phases(
                 .flatMap(port -> new Adoption(port, kubernetes, valkey, journal, defaultZoneSpread).step(key, now));
     }
 
-    /** Ends the step of a cluster that is gone, or can't be read. */
-    private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
+    boolean isBeingAdopted(ClusterKey key) {
+        return kubernetes.adoption().flatMap(port -> port.observe(key)).isPresent();
+    }
+
+    private void forget(ClusterKey key) {
         OpenConnections.closeAll(valkey, key);
         inquiries.ifPresent(running -> running.leave(key));
         divergences.forget(key);
+        leadership.ifPresent(known -> known.forget(key));
+    }
+
+    /** Ends the step of a cluster that is gone, or can't be read. */
+    private Outcome endWithoutCluster(ClusterKey key, KubernetesPort.Snapshot read, Ledger ledger, Instant now) {
+        forget(key);
         return switch (read) {
             case KubernetesPort.Gone _ -> {
                 kubernetes.backups().ifPresent(port -> BackupStep.withoutCluster(port, key, journal));
@@ -169,21 +205,6 @@ record Phases(
         plan.events().forEach(journal::record);
         publish(declaration, published, plan);
         return new Outcome(plan.ledger(), plan.requeueAfter(), false);
-    }
-
-    /** Publishes the status. If another operator keeps undoing it, it has to wait, and the next step comes soon. */
-    private Outcome publishInTurn(ClusterStep step, Plan plan, Outcome executed) {
-        Present cluster = step.cluster();
-        if (cluster.published().equals(Optional.of(plan.status()))) {
-            // The next steps may have changed.
-            publish(cluster.declaration(), cluster.published(), plan);
-            return executed;
-        }
-        Supplier<ActionResult> write = () -> publish(cluster.declaration(), cluster.published(), plan);
-        return undone.paceStatus(plan.status(), cluster.published(), step.context(), write)
-                        .isPresent()
-                ? executed
-                : new Outcome(executed.ledger(), Collections.min(List.of(executed.requeueAfter(), TURN_POLL)), false);
     }
 
     private ActionResult publish(ClusterDeclaration declaration, Optional<ClusterStatus> observed, Plan plan) {

@@ -13,7 +13,6 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
 import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
-import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -59,7 +58,7 @@ public final class ReconcileLoop {
                 journal,
                 defaultZoneSpread,
                 planning,
-                new UndoneWrites(),
+                Optional.empty(),
                 new DivergenceSurvey(),
                 Optional.empty());
     }
@@ -77,15 +76,12 @@ public final class ReconcileLoop {
                 .flatMap(FailoverPort::silences)
                 .flatMap(silences ->
                         setup.kubernetes().kubelets().map(kubelets -> new Inquiries(kubelets, silences, wake)));
-        phases = new Phases(
-                setup.kubernetes(),
-                setup.valkey(),
-                setup.journal(),
-                setup.defaultZoneSpread(),
-                setup.planning(),
-                setup.undone(),
-                setup.divergences(),
-                inquiries);
+        phases = setup.with(setup.leadership(), inquiries);
+    }
+
+    /** Lets the steps only fail over while another operator leads. Without it, they do everything. Call it before the first step. */
+    public void follow(Leadership leadership) {
+        phases = phases.with(Optional.of(leadership), phases.inquiries());
     }
 
     /**
@@ -115,6 +111,10 @@ public final class ReconcileLoop {
      * @param rest the same for all steps of this cluster. The caller must {@link Rest#end} it whenever something has changed.
      */
     public Outcome step(ClusterKey key, Ledger ledger, InstantSource clock, Rest rest) {
+        if (!phases.leadership().map(Leadership::leads).orElse(true)) {
+            rest.end();
+            return phases.standBy(key, ledger, clock);
+        }
         Instant now = clock.instant();
         Optional<ClusterStep> resting = rest.known(ledger, now)
                 .map(known -> new ClusterStep(phases, known.cluster(), known.resolution(), ledger, now, clock));
@@ -134,10 +134,8 @@ public final class ReconcileLoop {
      * @return false if the cluster needs its step at once
      */
     public boolean protect(ClusterKey key, InstantSource clock) {
-        KubernetesPort kubernetes = phases.kubernetes();
-        boolean adopting =
-                kubernetes.adoption().flatMap(port -> port.observe(key)).isPresent();
-        if (adopting || !(kubernetes.observe(key) instanceof KubernetesPort.Present cluster)) {
+        if (phases.isBeingAdopted(key)
+                || !(phases.kubernetes().observe(key) instanceof KubernetesPort.Present cluster)) {
             return false;
         }
         Collection<PodView> pods = cluster.view().pods().values();

@@ -229,9 +229,11 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    /** A failover waits for the deletion of a pod, and for an EndpointSlice. The evidence for any deletion grows stale while it waits. */
+    /** A failover waits for the deletion of a pod, and for an EndpointSlice. The evidence for any deletion grows stale, and the Lease expires. */
     private static boolean isUrgent(HttpRequest request, String path) {
-        return request.method().equals("DELETE") || path.startsWith("/apis/discovery.k8s.io/");
+        return request.method().equals("DELETE")
+                || path.startsWith("/apis/discovery.k8s.io/")
+                || path.startsWith("/apis/coordination.k8s.io/");
     }
 
     private Answer exchange(HttpRequest request, DecodeLimits limits) throws InterruptedException {

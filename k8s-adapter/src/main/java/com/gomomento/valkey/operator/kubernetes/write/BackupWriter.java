@@ -2,7 +2,6 @@ package com.gomomento.valkey.operator.kubernetes.write;
 
 import com.gomomento.valkey.operator.core.backup.Backup;
 import com.gomomento.valkey.operator.core.backup.BackupAction;
-import com.gomomento.valkey.operator.core.backup.BackupStatus;
 import com.gomomento.valkey.operator.core.backup.Mover;
 import com.gomomento.valkey.operator.core.backup.MoverTask;
 import com.gomomento.valkey.operator.core.backup.MoverUser;
@@ -21,18 +20,12 @@ import com.gomomento.valkey.operator.kubernetes.objects.MoverPod;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.PodSizes;
 import com.gomomento.valkey.operator.kubernetes.resource.BackupEncoder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes ValkeyBackups and the pods of movers. A ValkeyBackup has no owner, so each write names the version that was seen. */
 public final class BackupWriter implements BackupPort {
-    /** Two operators read the mover's log at different moments, and would overwrite each other's progress without a pause. */
-    private static final Duration PROGRESS_PACE = Duration.ofMillis(500);
-
-    private final Map<String, Long> rewordedAt = new ConcurrentHashMap<>();
     private final ApiServer api;
     private final Mirror mirror;
     private final OwnedWriter writer;
@@ -86,13 +79,6 @@ public final class BackupWriter implements BackupPort {
     @Override
     public ActionResult write(ClusterKey cluster, BackupAction.WriteStatus write) {
         Backup backup = write.backup();
-        long now = System.nanoTime();
-        rewordedAt.values().removeIf(at -> now - at > PROGRESS_PACE.toNanos());
-        boolean progress = backup.status().state() == BackupStatus.State.RUNNING
-                && backup.status().saying(write.status().message()).equals(write.status());
-        if (progress && rewordedAt.putIfAbsent(backup.uid(), now) != null) {
-            return new ActionResult.AlreadyDone();
-        }
         ObjectName name = name(cluster, backup);
         ActionResult result = writer.merge(
                 ResourceKind.BACKUP,

@@ -56,6 +56,12 @@ public final class Advice {
         if ("yes".equals(server.directives().get("appendonly"))) {
             sentences.add("appendonly is yes, but its file is lost with the pod; set spec.storage to keep it");
         }
+        if (situation.spec().isStandalone()
+                && situation.spec().storage().isPresent()
+                && situation.cluster().kubernetes().details().onlyOperator()) {
+            sentences.add(
+                    "only one operator runs, so this cluster has no failover for a minute if the operator's Kubernetes node fails with the primary; run two operators");
+        }
         server.directives().keySet().stream()
                 .filter(Syntax.OBSOLETE::contains)
                 .forEach(name -> sentences.add(name + " has no effect in Valkey"));

@@ -11,8 +11,7 @@ import java.util.Optional;
 
 /**
  * Keeps a status from being written anew for each word of its message. A count that grows is written twice a second, which is as
- * fast as people read. What programs act on (state, conditions, nodes) is written at once. Otherwise, two operators that run by
- * accident would overwrite each other's words in a hot loop, because each remembers another start.
+ * fast as people read. What programs act on (state, conditions, nodes) is written at once.
  *
  * @param status the status to write, or the present one if there is nothing to write yet
  * @param at when the status was last written only because its words had changed
@@ -62,7 +61,7 @@ public record StatusPace(ClusterStatus status, Instant at) {
                                 status.details().restoreRequest().map(request -> request.in(request.state(), ""))));
     }
 
-    /** Returns the fill without its progress, in which two operators differ because they read the mover's log at different moments. */
+    /** Returns the fill without its progress. */
     private static Fill withoutProgress(Fill fill) {
         return fill.in(fill.state() == Fill.State.FOLLOWING ? Fill.State.RUNNING : fill.state(), "")
                 .with(MoverReport.Progress.NONE);

@@ -14,7 +14,6 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
-import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,6 @@ public final class BackupStep {
             BackupPort port,
             ClusterDeclaration cluster,
             ChangeGate gate,
-            UndoneWrites undone,
             List<BackupAction> actions,
             Ledger ledger) {
         Map<String, ActionResult> results = new LinkedHashMap<>();
@@ -46,10 +44,7 @@ public final class BackupStep {
             if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
                 continue;
             }
-            ActionResult result = action instanceof BackupAction.WriteStatus(Backup backup, BackupStatus status)
-                    ? undone.pace(List.of(backup.uid(), status), context, () -> port.run(cluster, action))
-                            .orElseGet(ActionResult.AlreadyDone::new)
-                    : port.run(cluster, action);
+            ActionResult result = port.run(cluster, action);
             results.put(action.key(), result);
             ActionJournal.failure(context.key(), action.key(), result).ifPresent(context.journal()::record);
             if (result instanceof ActionResult.Applied) {

@@ -81,12 +81,18 @@ public final class UrgentFailovers {
     /**
      * Lets primaries hand over whose pods somebody has deleted or evicted, or whose Kubernetes nodes shut down. Their kubelets tell them
      * to end at the same moment, so this comes before all other work.
+     *
+     * @param alsoDeletedPods false for a standby. The lead would report its failover as a failure. A shutdown may end the lead, too.
      */
-    public void handOver(KubernetesView view) {
+    public void handOver(KubernetesView view, boolean alsoDeletedPods) {
         for (PodView pod : view.pods().values()) {
             boolean leaves = pod.phase() == PodView.Phase.RUNNING
                     && pod.ip().isPresent()
-                    && (pod.deadline().filter(context.now()::isBefore).isPresent() || shutsDown(pod, view));
+                    && ((alsoDeletedPods
+                                    && pod.deadline()
+                                            .filter(context.now()::isBefore)
+                                            .isPresent())
+                            || shutsDown(pod, view));
             if (leaves && port.isPresent() && mayLead(pod, view)) {
                 handOver(pod, view, port.get());
             }

@@ -56,13 +56,9 @@ public final class Execution {
     }
 
     /** Runs the plan. The age of its commands counts from {@code plannedAt}. */
-    public Results run(Plan plan, Instant plannedAt, UndoneWrites undone) {
-        plan.actions()
-                .forEach(action -> UndoneWrites.contentOf(action, observation.kubernetes())
-                        .filter(content -> undone.mustWait(content, context))
-                        .ifPresent(_ -> results.put(action, new ActionResult.AlreadyDone())));
+    public Results run(Plan plan, Instant plannedAt) {
         List<List<ValkeyAction>> commands = new ArrayList<>();
-        for (List<Action> batch : withoutResults(plan.batches())) {
+        for (List<Action> batch : plan.batches()) {
             switch (batch.getFirst()) {
                 case KubernetesAction.DeletePod _ -> delete(as(KubernetesAction.DeletePod.class, batch));
                 case KubernetesAction _ -> write(as(KubernetesAction.class, batch));
@@ -77,13 +73,11 @@ public final class Execution {
             }
         }
         send(commands, plannedAt);
-        results.forEach((action, result) -> UndoneWrites.contentOf(action, observation.kubernetes())
-                .ifPresent(content -> undone.note(content, result, context)));
         return new Results(results);
     }
 
     /** Returns the actions that have no result yet, and no empty batch. */
-    private <A extends Action> List<List<A>> withoutResults(List<List<A>> batches) {
+    private List<List<ValkeyAction>> withoutResults(List<List<ValkeyAction>> batches) {
         return batches.stream()
                 .map(batch -> batch.stream()
                         .filter(action -> !results.containsKey(action))

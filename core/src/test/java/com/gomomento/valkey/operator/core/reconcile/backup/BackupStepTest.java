@@ -25,7 +25,6 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ValkeyPort;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
-import com.gomomento.valkey.operator.core.reconcile.step.UndoneWrites;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +58,6 @@ class BackupStepTest {
     private final List<Journal.Entry> log = new ArrayList<>();
     private final List<Backup> orphans = new ArrayList<>();
     private final Map<String, Ledger.Refusal> refusals = new TreeMap<>();
-    private final UndoneWrites undone = new UndoneWrites();
     private ActionResult answer = APPLIED;
     private boolean cacheIsFresh = true;
 
@@ -88,19 +86,6 @@ class BackupStepTest {
 
         assertThat(sent).containsExactly(CREATE, DELETE, START, PROGRESS);
         assertThat(results).containsOnlyKeys(CREATE.key(), DELETE.key(), START.key(), PROGRESS.key());
-    }
-
-    @Test
-    void aStatusThatIsWrittenAgainAndAgainWaitsAndANewOneDoesNot() {
-        for (int step = 0; step < 30; step++) {
-            run(PROGRESS);
-        }
-        assertThat(sent).hasSize(3);
-
-        BackupAction failure =
-                new BackupAction.WriteStatus(RUNNING, RUNNING.status().in(BackupStatus.State.FAILED, "refused", false));
-        run(failure);
-        assertThat(sent).hasSize(4).endsWith(failure);
     }
 
     @Test
@@ -245,7 +230,6 @@ class BackupStepTest {
                 port,
                 cluster.declaration(),
                 new ChangeGate(kubernetes, cluster),
-                undone,
                 List.of(actions),
                 Ledger.EMPTY.withResults(refusals, Map.of(), Map.of()));
     }

@@ -22,7 +22,7 @@ public final class Invariants implements WriteListener {
     private final ReplacementFirst replacementFirst;
     private final List<Invariant> all = new ArrayList<>();
 
-    /** Checks the world that {@code truth} shows. {@code alone} has no effect. */
+    /** Checks the world that {@code truth} shows. {@code alone} is false if several operators act without a Lease. They may flood the API server. */
     public Invariants(Truth truth, boolean alone) {
         this.lastCopy = new LastCopy(truth);
         this.replacementFirst = new ReplacementFirst(truth);
@@ -51,8 +51,10 @@ public final class Invariants implements WriteListener {
                 new OnePrimary(truth),
                 new NewerData(truth),
                 new ClosedToStrangers(truth),
-                new AnnouncedPorts(truth),
-                new NoWriteStorm(truth));
+                new AnnouncedPorts(truth));
+        if (alone) {
+            all.add(new NoWriteStorm(truth));
+        }
     }
 
     /** Checks one more from now on. */

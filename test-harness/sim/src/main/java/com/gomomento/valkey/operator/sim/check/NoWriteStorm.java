@@ -8,7 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
-/** S35: operators that disagree do not overwrite each other as fast as they can. */
+/** S35: no operator writes as fast as it can, and those that share a Lease do not overwrite each other. */
 public final class NoWriteStorm extends Invariant {
 
     private static final long WINDOW_MILLIS = 20_000;

@@ -17,6 +17,7 @@ public final class ApiWeather {
     private int troublePerMille;
     private int refusalPerMille;
     private boolean claimsRefused;
+    private boolean cutOff;
 
     /** Makes everything work again. */
     public void clear() {
@@ -25,6 +26,7 @@ public final class ApiWeather {
         troublePerMille = 0;
         refusalPerMille = 0;
         claimsRefused = false;
+        cutOff = false;
     }
 
     /** Delays calls by up to {@code latencyMillis} each way, and watches by up to {@code lagMillis}. */
@@ -36,6 +38,11 @@ public final class ApiWeather {
     /** Loses this share of calls, before or after they took effect. */
     public void lose(int perMille) {
         troublePerMille = perMille;
+    }
+
+    /** Lets no call leave the operator. */
+    public void cutOff() {
+        cutOff = true;
     }
 
     /** Refuses this share of writes. */
@@ -79,6 +86,9 @@ public final class ApiWeather {
     }
 
     Fate next(Dice dice, boolean write) {
+        if (cutOff) {
+            return Fate.NOT_SENT;
+        }
         if (troublePerMille > 0 && dice.chance(troublePerMille)) {
             return switch (dice.below(5)) {
                 case 0 -> Fate.NOT_SENT;

@@ -16,11 +16,13 @@ final class CommandWeather {
     private int latePerMille;
     private Optional<Partition> partition = Optional.empty();
     private boolean inside;
+    private boolean isolated;
 
     void clear() {
         lossPerMille = 0;
         latePerMille = 0;
         outOfReach.clear();
+        isolated = false;
         unite();
     }
 
@@ -36,6 +38,11 @@ final class CommandWeather {
 
     boolean readsTooLate(Dice dice) {
         return latePerMille > 0 && dice.chance(latePerMille);
+    }
+
+    /** Drops all packets to servers, or ends that. */
+    void isolate(boolean on) {
+        isolated = on;
     }
 
     void cutOff(String ip) {
@@ -62,7 +69,7 @@ final class CommandWeather {
 
     /** Returns what happens to the operator's connections to an address; empty if they work. */
     Optional<Partition.Effect> obstacle(String ip) {
-        return outOfReach.contains(ip)
+        return isolated || outOfReach.contains(ip)
                 ? Optional.of(Partition.Effect.DROP)
                 : partition.filter(line -> line.inside().contains(ip) != inside).map(Partition::effect);
     }

@@ -96,7 +96,11 @@ final class Faults {
             case WISH_DELETE, WISH_AGAIN, WISH_VERSION -> count.admitsADeletion();
             case CUT_IN_FAILOVER, MACHINE_AWAY -> count.admits(2);
             case POWER_CUT, FULL_DISK, STORE_DOWN -> count.admits(1);
-            default -> count.admits(1) || !(kind.strikesAtOnce() || PrimaryFaults.KINDS.contains(kind));
+            default ->
+                count.admits(1)
+                        || !(kind.strikesAtOnce()
+                                || PrimaryFaults.KINDS.contains(kind)
+                                || LeadFaults.KINDS.contains(kind));
         };
     }
 
@@ -117,6 +121,13 @@ final class Faults {
                     POWER_OFF_PRIMARY,
                     KILL_PRIMARY_MACHINE ->
                 new PrimaryFaults(world, this, machines, partitions).strike(happening.kind(), dice);
+            case KILL_LEAD_WITH_PRIMARY, PAUSE_LEAD, CUT_LEAD_OFF, LEAD_LOSES_API, REPLACE_LEAD ->
+                new LeadFaults(world, this)
+                        .strike(
+                                happening.kind(),
+                                dice,
+                                () -> new PrimaryFaults(world, this, machines, partitions)
+                                        .strike(Happening.Kind.KILL_PRIMARY_MACHINE, dice));
             case TAINT_MACHINES -> lasting(dice, 5_000, 20_000, world.machines().taintAll());
             case KILL_ALL_SERVERS, KILL_MAJORITY, KILL_SHARD -> onCluster(happening.kind(), dice);
             case CRASH_OPERATOR,

@@ -173,7 +173,17 @@ public record Happening(long atMillis, Kind kind, long salt) {
         /** The Kubernetes node of a primary has no power for a while. */
         POWER_OFF_PRIMARY,
         /** The Kubernetes node of a primary dies for good. */
-        KILL_PRIMARY_MACHINE;
+        KILL_PRIMARY_MACHINE,
+        /** As {@link #KILL_PRIMARY_MACHINE}, and the operator that leads dies with that Kubernetes node. */
+        KILL_LEAD_WITH_PRIMARY,
+        /** The operator that leads stands still for a while, usually after one of its next writes. The rest of that step comes late. */
+        PAUSE_LEAD,
+        /** The operator that leads reaches no server for a while. */
+        CUT_LEAD_OFF,
+        /** The operator that leads cannot reach the API server for a while. */
+        LEAD_LOSES_API,
+        /** The operator that leads gets SIGTERM, and a new pod takes its place. */
+        REPLACE_LEAD;
 
         /** True for a fault that counts at the time of its happening. Other faults look for a victim or wait for their moment first. */
         boolean strikesAtOnce() {

@@ -58,12 +58,14 @@ final class OperatorActivity {
 
             @Override
             public void changedUsers(Server server) {
+                invariants.acting(name);
                 effectiveWrites++;
                 trace.tell(name, "changes the users of " + server);
             }
 
             @Override
             public void toldStandalone(String command, Server server) {
+                invariants.acting(name);
                 effectiveWrites++;
                 trace.tell(name, "command " + command + " to " + server);
                 world.count("command " + command);

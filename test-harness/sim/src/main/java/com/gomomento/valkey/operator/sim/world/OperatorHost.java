@@ -3,6 +3,8 @@ package com.gomomento.valkey.operator.sim.world;
 import com.gomomento.valkey.operator.core.observe.NodeReport;
 import com.gomomento.valkey.operator.core.plan.ValkeyAction;
 import com.gomomento.valkey.operator.core.port.Journal;
+import com.gomomento.valkey.operator.core.port.LeasePort;
+import com.gomomento.valkey.operator.core.reconcile.Leadership;
 import com.gomomento.valkey.operator.core.reconcile.ReconcileLoop;
 import com.gomomento.valkey.operator.core.reconcile.RolloutLoop;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -15,14 +17,22 @@ import com.gomomento.valkey.operator.sim.kubernetes.ApiWeather;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Mirror;
 import com.gomomento.valkey.operator.sim.kubernetes.SimKubernetesPort;
+import com.gomomento.valkey.operator.sim.kubernetes.SimLease;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A place where an operator runs. When its process ends, a new one starts there. */
 final class OperatorHost {
 
+    private static final List<Integer> CLOCK_SPEEDS_PERCENT = List.of(50, 90, 100, 110, 200);
+
+    private final World world;
+    private final String name;
     private final Timeline timeline;
     private final Dice dice;
     private final ApiServer api;
@@ -39,11 +49,18 @@ final class OperatorHost {
     private long starts;
     private int writesUntilCrash;
     private long restartMillis;
+    private int writesUntilPause;
+    private long pauseMillis;
+    private int pods = 1;
+    private Optional<Leadership> leadership = Optional.empty();
 
     /** Everything that the world wants to hear from an operator. */
     record Hooks(WriteListener writes, CommandListener commands, Journal journal) {}
 
-    OperatorHost(Truth truth, Dice dice, Program program, Hooks hooks, long lateMillis) {
+    OperatorHost(World world, String name, Dice dice, Program program, Hooks hooks, long lateMillis) {
+        Truth truth = world.truth();
+        this.world = world;
+        this.name = name;
         this.lateMillis = lateMillis;
         this.timeline = truth.timeline();
         this.dice = dice;
@@ -52,6 +69,11 @@ final class OperatorHost {
         this.faults = truth.faults();
         this.program = program;
         this.hooks = hooks;
+    }
+
+    /** Returns the name of its pod. A process that has crashed starts again in the same pod. */
+    String pod() {
+        return name + "-pod-" + pods;
     }
 
     ApiWeather apiWeather() {
@@ -86,15 +108,40 @@ final class OperatorHost {
         operator = Optional.of(new SimOperator(timeline, life, loop, lateMillis));
         loop.watchNodes(operator.orElseThrow()::wake);
         mirror = Optional.of(fresh);
+        world.lease().ifPresent(lease -> share(lease, loop, fresh));
         if (api.sharedChanges().isPresent()) {
             follow(new RolloutLoop(kubernetes, hooks.journal(), operator.orElseThrow()::wake), life);
         }
     }
 
+    private void share(SimLease lease, ReconcileLoop loop, Mirror watched) {
+        // A draw from the host's dice would turn the world into another one than it is without a Lease.
+        Dice own = new Dice(world.scenario().seed() ^ (pod() + starts).hashCode());
+        LeasePort port = lease.port(
+                apiWeather,
+                own,
+                () -> world.operators().stream()
+                        .filter(other -> !other.name.equals(name))
+                        .map(OperatorHost::pod)
+                        .collect(Collectors.toSet()));
+        int speed = world.scenario().has(Trait.CLOCKS_DRIFT) ? own.pick(CLOCK_SPEEDS_PERCENT) : 100;
+        LeaseThread thread = new LeaseThread(timeline, port, pod(), hooks.journal(), speed);
+        leadership = Optional.of(thread.leadership());
+        loop.follow(thread.leadership());
+        thread.run(life, operator.orElseThrow(), watched::ready);
+    }
+
+    /** True if a process runs here that does not stand by. */
+    boolean leads() {
+        return !life.ended() && leadership.map(Leadership::leads).orElse(true);
+    }
+
     private void follow(RolloutLoop rollouts, Life process) {
         timeline.after(RolloutLoop.EVERY.toMillis(), () -> {
             if (!process.ended()) {
-                rollouts.step(timeline.now());
+                if (leads() && operator.orElseThrow().pausedForMillis() == 0) {
+                    rollouts.step(timeline.now());
+                }
                 follow(rollouts, process);
             }
         });
@@ -146,6 +193,41 @@ final class OperatorHost {
                 crash(restartMillis);
             }
         }
+        // Steps happen inside each other. Any other step that is under way would stand still, too.
+        boolean isOnlyStep = writesUntilPause > 0
+                && world.operators().stream().mapToLong(OperatorHost::steps).sum() == 1
+                && steps() == 1;
+        if (isOnlyStep && --writesUntilPause == 0 && faults.admits(1)) {
+            pause(pauseMillis);
+            timeline.pass(Duration.ofMillis(pauseMillis));
+        }
+    }
+
+    private long steps() {
+        return operator.map(SimOperator::steps).orElse(0L);
+    }
+
+    /** Lets the process stand still, with its watches and its renewals of the Lease. That counts as a fault. */
+    void pause(long millis) {
+        faults.strike();
+        world.trace().tell("fault", pod() + " stands still for " + millis + " ms");
+        operator.orElseThrow().pause(millis);
+        api.kinds().forEach(kind -> disturbWatch(kind, millis, false));
+    }
+
+    /** Lets the process stand still just after its {@code count}th write from now. The rest of that step rests on old news. */
+    void pauseInWrite(int count, long millis) {
+        writesUntilPause = count;
+        pauseMillis = millis;
+    }
+
+    /** Ends the process with SIGTERM. The next one starts in a new pod. */
+    void replace(long restartAfterMillis) {
+        if (!life.ended()) {
+            leadership.ifPresent(Leadership::release);
+            pods++;
+            crash(restartAfterMillis);
+        }
     }
 
     /** Ends the process now. A new one starts after {@code restartAfterMillis}. */
@@ -196,6 +278,7 @@ final class OperatorHost {
         apiWeather.clear();
         commandWeather.clear();
         writesUntilCrash = 0;
+        writesUntilPause = 0;
         if (life.ended()) {
             start();
         } else {

@@ -32,6 +32,7 @@ final class SimOperator {
     private final ReconcileLoop loop;
     private final long lateMillis;
     private long writes;
+    private long pausedUntilMillis;
     private final SortedMap<ClusterKey, Runner> runners = new TreeMap<>();
 
     /** A step that follows idle ones may be up to {@code lateMillis} after the last, though that has asked for an earlier one. */
@@ -53,6 +54,26 @@ final class SimOperator {
     /** Plans a step for a cluster soon. */
     void wake(ClusterKey key) {
         runners.computeIfAbsent(key, Runner::new).wake();
+    }
+
+    void wakeAll() {
+        runners.values().forEach(Runner::wake);
+    }
+
+    /** Begins no step for this long. */
+    void pause(long millis) {
+        pausedUntilMillis = timeline.nowMillis() + millis;
+    }
+
+    long pausedForMillis() {
+        return Math.max(0, pausedUntilMillis - timeline.nowMillis());
+    }
+
+    /** Returns how many steps are under way. */
+    long steps() {
+        return life.ended()
+                ? 0
+                : runners.values().stream().filter(runner -> runner.stepping).count();
     }
 
     private final class Runner {
@@ -103,6 +124,10 @@ final class SimOperator {
         }
 
         private void step() {
+            if (pausedForMillis() > 0) {
+                plan(pausedForMillis());
+                return;
+            }
             stepping = true;
             long before = writes;
             if (woken) {

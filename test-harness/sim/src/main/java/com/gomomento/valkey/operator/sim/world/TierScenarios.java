@@ -147,6 +147,7 @@ final class TierScenarios {
         addSometimes(traits, Trait.RESTORES, features.contains(Feature.BACKUPS) ? 500 : 0);
         addSometimes(traits, Trait.TRIALS, features.contains(Feature.VOLUMES) ? 500 : 0);
         addSometimes(traits, Trait.TRIALS_FAIL, traits.contains(Trait.TRIALS) ? 500 : 0);
+        Trait.OF_LEASE.stream().filter(mixed::has).forEach(traits::add);
         switch (tier) {
             case ONE -> traits.add(Trait.AT_MOST_TIER_1);
             case TWO -> traits.add(Trait.AT_MOST_TIER_2);
@@ -229,6 +230,9 @@ final class TierScenarios {
     }
 
     private Kind fault() {
+        if (mixed.has(Trait.LEASE) && mixed.operators() > 1 && dice.chance(300)) {
+            return dice.pick(LeadFaults.KINDS);
+        }
         if (dice.chance(features.contains(Feature.VOLUMES) ? 400 : 150)) {
             return dice.pick(PrimaryFaults.KINDS);
         }
@@ -252,7 +256,9 @@ final class TierScenarios {
             // Without a mover, the fault would hit nothing.
             happenings.add(new Happening(at + 1, Kind.WISH_BACKUP, dice.next()));
         }
-        long lasts = PrimaryFaults.KINDS.contains(kind) ? LONG_MILLIS : dice.between(10_000, 45_000);
+        long lasts = PrimaryFaults.KINDS.contains(kind) || LeadFaults.KINDS.contains(kind)
+                ? LONG_MILLIS
+                : dice.between(10_000, 45_000);
         healMillis = Math.max(healMillis, at + lasts);
     }
 }

@@ -27,7 +27,14 @@ public enum Trait {
     /** A fault waits until the one before it is over. */
     AT_MOST_TIER_1,
     /** A third fault waits until the two before it are over. */
-    AT_MOST_TIER_2;
+    AT_MOST_TIER_2,
+    /** The operators have a Lease. Without it, they all act. */
+    LEASE,
+    /** With a Lease, the clock of each operator runs at its own speed, from half to twice the right one. */
+    CLOCKS_DRIFT;
+
+    /** The traits of the Lease, which every kind of world takes from its seed. */
+    static final Set<Trait> OF_LEASE = Set.of(LEASE, CLOCKS_DRIFT);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -52,6 +59,12 @@ public enum Trait {
         }
         if (seed >= 7_400_000 && seed % 7 == 0) {
             traits.add(FULL_COVERAGE);
+        }
+        if (seed >= 9_800_000 && seed % 5 != 0) {
+            traits.add(LEASE);
+            if (seed % 5 == 1) {
+                traits.add(CLOCKS_DRIFT);
+            }
         }
         return traits;
     }

@@ -17,6 +17,7 @@ import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.Timeline;
 import com.gomomento.valkey.operator.sim.check.FewAtATime;
 import com.gomomento.valkey.operator.sim.check.Invariants;
+import com.gomomento.valkey.operator.sim.check.OneLead;
 import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
@@ -26,6 +27,7 @@ import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
 import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
+import com.gomomento.valkey.operator.sim.kubernetes.SimLease;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
@@ -61,6 +63,7 @@ final class World {
     private final Kernel kernel = new Kernel(this);
     private final Optional<Backups> backups;
     private final Optional<Volumes> volumes;
+    private final Optional<SimLease> lease;
     private boolean calm;
     private List<Sidecar> sidecars = List.of();
     private Optional<Exporter> exporter = Optional.empty();
@@ -94,7 +97,9 @@ final class World {
         if (scenario.has(Happening.Kind.ZONES_REQUIRED)) {
             api.divideIntoZones(machines.up(), ZONES);
         }
-        this.invariants = new Invariants(truth, scenario.operators() == 1 && !joined);
+        this.lease = scenario.has(Trait.LEASE) ? Optional.of(new SimLease()) : Optional.empty();
+        this.invariants = new Invariants(truth, lease.isPresent() || (scenario.operators() == 1 && !joined));
+        lease.ifPresent(shared -> invariants.add(new OneLead(truth, shared)));
         api.listen(truth.faults()::heard);
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);
@@ -133,7 +138,7 @@ final class World {
 
     /** Creates a place for an operator to run. Does not start the operator. */
     OperatorHost addOperator(String name) {
-        OperatorHost operator = new OperatorHost(truth, dice.split(), program, activity.hooks(name), lateMillis());
+        OperatorHost operator = new OperatorHost(this, name, dice.split(), program, activity.hooks(name), lateMillis());
         operators.add(operator);
         return operator;
     }
@@ -180,6 +185,18 @@ final class World {
 
     List<OperatorHost> operators() {
         return operators;
+    }
+
+    Optional<SimLease> lease() {
+        return lease;
+    }
+
+    /** Returns the operator that holds the Lease, or else the first. */
+    OperatorHost lead() {
+        return operators.stream()
+                .filter(operator -> lease.map(SimLease::holder).equals(Optional.of(operator.pod())))
+                .findFirst()
+                .orElse(operators.getFirst());
     }
 
     Optional<Backups> backups() {

@@ -99,11 +99,14 @@ class InvariantsTest {
                         .results()
                         .map(row -> row.group(1))
                         .filter(name -> !name.equals("S15 Crash") && !name.equals("S31 Leftovers")))
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(Scenarios.drawBackups(1), Scenarios.drawVolumes(1), Scenarios.drawRollouts(1))
-                                .flatMap(scenario -> new World(scenario, false).invariants().looks().keySet().stream())
-                                .distinct()
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(
+                                Scenarios.drawBackups(1),
+                                Scenarios.drawVolumes(1),
+                                Scenarios.drawRollouts(1),
+                                Scenarios.read("seed=1 heal=0 LEASE cluster=cache"))
+                        .flatMap(scenario -> new World(scenario, false).invariants().looks().keySet().stream())
+                        .distinct()
+                        .toList());
     }
 
     @Test

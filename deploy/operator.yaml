@@ -129,6 +129,40 @@ subjects:
     name: valkey-operator
     namespace: valkey-operator
 ---
+# Of two operators, the holder of this Lease leads. A single operator does not need it, and two without it both act.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: valkey-operator-lease
+  namespace: valkey-operator
+  labels:
+    app.kubernetes.io/name: valkey-operator
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [valkey-operator]
+    verbs: [get, patch]
+  # Kubernetes can't limit this right to a name.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: valkey-operator-lease
+  namespace: valkey-operator
+  labels:
+    app.kubernetes.io/name: valkey-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: valkey-operator-lease
+subjects:
+  - kind: ServiceAccount
+    name: valkey-operator
+    namespace: valkey-operator
+---
 # Becomes a part of Kubernetes' roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -242,7 +276,7 @@ metadata:
   labels:
     app.kubernetes.io/name: valkey-operator
 spec:
-  replicas: 1
+  # Without the field replicas, one operator runs, and applying this file again keeps the number that you have scaled to.
   # The old operator stops only after the new one has run for 10 s. So it keeps running if the new image can't be pulled,
   # or crashes at start. Two operators at once are safe.
   minReadySeconds: 10
@@ -280,6 +314,17 @@ spec:
           operator: Exists
           effect: NoExecute
           tolerationSeconds: 15
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          # With DoNotSchedule, a full Kubernetes node counts as a place for the next pod, and an upgrade can wait for it forever.
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: valkey-operator
+              app.kubernetes.io/name: valkey-operator
+          # Old pods don't count during an upgrade. Otherwise both new pods could land on one Kubernetes node.
+          matchLabelKeys: [pod-template-hash]
       securityContext:
         runAsNonRoot: true
         seccompProfile:

@@ -14,10 +14,10 @@ metadata:
   namespace: workers
 spec:
   hard:
-    requests.cpu: "4"
-    requests.memory: 8Gi
-    persistentvolumeclaims: "5"
-    requests.storage: 20Gi
+    requests.cpu: "3"
+    requests.memory: 6Gi
+    persistentvolumeclaims: "3"
+    requests.storage: 12Gi
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

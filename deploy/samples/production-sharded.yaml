@@ -14,10 +14,10 @@ metadata:
   namespace: sales
 spec:
   hard:
-    requests.cpu: "8"
-    requests.memory: 16Gi
-    persistentvolumeclaims: "15"
-    requests.storage: 60Gi
+    requests.cpu: "5"
+    requests.memory: 10Gi
+    persistentvolumeclaims: "9"
+    requests.storage: 36Gi
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

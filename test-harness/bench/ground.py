@@ -55,6 +55,11 @@ def is_ready(pod):
     return any(it["type"] == "Ready" and it["status"] == "True" for it in conditions)
 
 
+def lead():
+    """The name of the operator's pod that holds the Lease."""
+    return kubectl("-n", "valkey-operator", "get", "lease/valkey-operator", "-o", "jsonpath={.spec.holderIdentity}")
+
+
 def make_namespace(name):
     kubectl("apply", "-f", "-", stdin=f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n")
 

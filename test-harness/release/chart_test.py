@@ -23,6 +23,7 @@ def without_helm(rendered: dict[str, Tree]) -> dict[str, Tree]:
         for label in ("app.kubernetes.io/instance", "app.kubernetes.io/version", "app.kubernetes.io/managed-by", "helm.sh/chart"):
             del item["metadata"]["labels"][label]
     del pod(rendered)["metadata"]["annotations"]["checksum/config"]
+    assert rendered["Deployment/valkey-operator"]["spec"].pop("replicas") == 1
     return rendered
 
 
@@ -145,7 +146,8 @@ class Options(unittest.TestCase):
 
     def test_one_namespace_has_every_cluster_scoped_right_and_no_other(self) -> None:
         rendered = render({"watchNamespace": "shop"})
-        self.assertEqual({"RoleBinding/shop", "RoleBinding/valkey-operator", "ClusterRoleBinding/valkey-operator-menu"},
+        self.assertEqual({"RoleBinding/shop", "RoleBinding/valkey-operator", "RoleBinding/valkey-operator-lease",
+                          "ClusterRoleBinding/valkey-operator-menu"},
                          {key for key in rendered if "RoleBinding/" in key})
         # Namespaces are left out: the RoleBinding allows to get its own, which helm-test.sh shows.
         cluster_scoped = {"nodes", "storageclasses"} | {crd["spec"]["names"]["plural"] for crd in render({}, "--include-crds").values()
@@ -223,6 +225,7 @@ class EarlierChart(unittest.TestCase):
 
     @staticmethod
     def effect(rendered: dict[str, Tree]) -> Tree:
+        rendered = {key: item for key, item in rendered.items() if not key.endswith("/valkey-operator-lease")}
         spec = pod(rendered)["spec"]
         settings = rendered["ConfigMap/valkey-operator-config"]["data"]
         return {"selector": rendered["Deployment/valkey-operator"]["spec"]["selector"], "secrets": spec.get("imagePullSecrets") or [],

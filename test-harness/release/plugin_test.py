@@ -21,6 +21,7 @@ case $* in
     *"get valkeybackups"*) cat backups ;;
     *"get deployments --all-namespaces"*) cat all-deployments ;;
     *"get deployments"*) cat deployments ;;
+    *"get leases"*) echo valkey-operator-abc ;;
     *"get persistentvolumeclaims"*) cat claims ;;
     *"get pod/"*) sed "s/TOKEN/$(grep -o 'list-backups=[0-9]*' calls | tail -1 | cut -d= -f2)/" pod ;;
     *"logs pod/"* | *logs*"-l app=valkey-operator --tail=-1"*) cat log ;;
@@ -237,6 +238,11 @@ class Plugin(unittest.TestCase):
         self.assertEqual([], self.run_plugin("explain", "orders")[1:])
         (self.folder / "all-deployments").write_text(json.dumps({"items": []}))
         self.assertIn("No Deployment of the operator was found", self.run_plugin("explain", "orders")[1])
+
+    def test_status_names_the_lead_of_two_operators(self) -> None:
+        for ready, expected in ((1, []), (2, ["Operators: 2 run, and pod valkey-operator-abc leads"])):
+            (self.folder / "deployments").write_text(json.dumps({"items": [{"status": {"readyReplicas": ready}}]}))
+            self.assertEqual(expected, [line for line in self.run_plugin("status", "orders") if line.startswith("Operators")])
 
     def test_a_shard_has_one_primary(self) -> None:
         def node(name: str, lifecycle: str) -> Tree:

@@ -28,10 +28,11 @@ def helm(*arguments: str | pathlib.Path, values: Tree | None = None) -> str:
 
 
 def objects(manifest: str) -> dict[str, Tree]:
-    """Returns the objects by "KIND/NAME". A RoleBinding is named by its namespace, because the chart's have one name."""
+    """Returns the objects by "KIND/NAME". The RoleBindings named valkey-operator are told apart by their namespaces."""
     found: dict[str, Tree] = {}
     for item in filter(None, yaml.load_all(manifest, yaml.CSafeLoader)):
-        key = f"{item['kind']}/{item['metadata']['namespace' if item['kind'] == 'RoleBinding' else 'name']}"
+        twins = (item["kind"], item["metadata"]["name"]) == ("RoleBinding", "valkey-operator")
+        key = f"{item['kind']}/{item['metadata']['namespace' if twins else 'name']}"
         assert key not in found, f"{key} is there twice"
         found[key] = item
     return found

@@ -57,3 +57,35 @@ subjects:
   - kind: ServiceAccount
     name: valkey-operator
     namespace: {{ quote .Release.Namespace }}
+---
+# Of two operators, the holder of this Lease leads. A single operator does not need it, and two without it both act.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: valkey-operator-lease
+  namespace: {{ quote .Release.Namespace }}
+  {{- include "valkey-operator.metadata" (list . dict) }}
+rules:
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [valkey-operator]
+    verbs: [get, patch]
+  # Kubernetes can't limit this right to a name.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: valkey-operator-lease
+  namespace: {{ quote .Release.Namespace }}
+  {{- include "valkey-operator.metadata" (list . dict) }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: valkey-operator-lease
+subjects:
+  - kind: ServiceAccount
+    name: valkey-operator
+    namespace: {{ quote .Release.Namespace }}

@@ -26,6 +26,7 @@ install_operator() {
     step "Operator"
     is_in_use "$archive" || load_image "$archive"
     kube_apply "$ROOT/deploy/operator.yaml" --force # replaces a Deployment with another selector
+    kube -n "$OPERATOR_NAMESPACE" scale "$OPERATOR_DEPLOYMENT" --replicas=1 >/dev/null
     if ! is_in_use "$archive"; then
         kube -n "$OPERATOR_NAMESPACE" rollout restart "$OPERATOR_DEPLOYMENT" >/dev/null
         note_use "$archive"

@@ -44,7 +44,7 @@ test_named() {
     prepare_integration_tests
     prepare_parts operator
     if [[ $* == *"$POLICY_TEST"* ]]; then ensure_kube_router; fi
-    if [[ $* =~ Format|Soak ]]; then ensure_released_images; fi
+    if [[ $* =~ Format|Soak|InterruptedChanges ]]; then ensure_released_images; fi
     if [[ $* =~ Soak ]]; then ensure_python_clients; fi
     maven_tests named named "-Dit.test=$(IFS=,; echo "$*")" -Dfailsafe.failIfNoSpecifiedTests=false
     with_instance 3600 in_kubernetes run_inside "${MAVEN_TESTS[@]}"

@@ -33,6 +33,7 @@ public final class AuditLog {
      * One request.
      *
      * @param at when it was received, RFC 3339
+     * @param pod the operator's pod that has sent it
      * @param verb such as {@code patch}
      * @param group of the API, empty for the core's
      * @param resource in the plural, with its subresource: {@code valkeyclusters/status}
@@ -40,10 +41,11 @@ public final class AuditLog {
      * @param name empty for lists
      * @param code of the answer
      * @param forbidden it lacked a right; an admission rule refuses with 403 too, and is not meant
-     * @param report it writes a sample of utilization, an Event, or the status of a ValkeyConfig
+     * @param report it writes a sample of utilization, an Event, the status of a ValkeyConfig, or the Lease
      */
     public record Request(
             String at,
+            String pod,
             String verb,
             String group,
             String resource,
@@ -56,6 +58,11 @@ public final class AuditLog {
         /** Whether it would change something other than a report. */
         public boolean isWrite() {
             return !READS.contains(verb) && !report;
+        }
+
+        /** Whether it would change anything, even a report. */
+        public boolean changesAnything() {
+            return !READS.contains(verb);
         }
 
         @Override
@@ -108,6 +115,11 @@ public final class AuditLog {
         String subresource = object.path("subresource").asText();
         return new Request(
                 event.path("requestReceivedTimestamp").asText(),
+                event.path("user")
+                        .path("extra")
+                        .path("authentication.kubernetes.io/pod-name")
+                        .path(0)
+                        .asText(),
                 event.path("verb").asText(),
                 object.path("apiGroup").asText(),
                 object.path("resource").asText() + (subresource.isEmpty() ? "" : "/" + subresource),
@@ -118,7 +130,7 @@ public final class AuditLog {
                         .path("authorization.k8s.io/decision")
                         .asText()
                         .equals("forbid"),
-                object.path("resource").asText().equals("events")
+                Set.of("events", "leases").contains(object.path("resource").asText())
                         || (object.path("resource").asText().equals("valkeyconfigs") && subresource.equals("status"))
                         || event.path("requestURI").asText().endsWith("fieldManager=valkey-operator-utilization"));
     }

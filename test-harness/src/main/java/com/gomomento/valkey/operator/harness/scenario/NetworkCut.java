@@ -64,6 +64,11 @@ public final class NetworkCut implements AutoCloseable {
             return new Traffic("tcp dport " + BUS_PORT + " drop; tcp sport " + BUS_PORT + " drop");
         }
 
+        /** Those to the Service of the API server. */
+        public static Traffic toTheApiServer() {
+            return new Traffic("tcp dport 443 drop");
+        }
+
         /** New connections of this pod, which are refused as some network policies do it. */
         public static Traffic refusing(Pod other) {
             return new Traffic("ip SIDE " + address(other) + " tcp flags == syn reject with tcp reset");

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The operator as shipped in {@code deploy}: its own service account, only the shipped rights, one Deployment for all. */
 public final class Operator {
@@ -46,6 +47,8 @@ public final class Operator {
                 "apply",
                 "-f",
                 cluster.repository().resolve("deploy/operator.yaml").toString());
+        // The manifest leaves the number as it is.
+        client.apps().deployments().inNamespace(NAMESPACE).withName(DEPLOYMENT).scale(1);
         awaitRollout();
     }
 
@@ -125,9 +128,28 @@ public final class Operator {
         }
     }
 
-    /** The processes of one of its pods, to be frozen or killed alone. */
+    /** Waits until one of its pods holds the Lease, and returns that pod. */
+    public Pod lead() {
+        return Patience.untilFound(START, "an operator to hold the Lease", () -> {
+            Optional<String> holder = Optional.ofNullable(client.leases()
+                            .inNamespace(NAMESPACE)
+                            .withName(DEPLOYMENT)
+                            .get())
+                    .map(lease -> lease.getSpec().getHolderIdentity());
+            return pods().stream()
+                    .filter(pod -> holder.equals(Optional.of(pod.getMetadata().getName())))
+                    .findFirst();
+        });
+    }
+
+    /** The processes of one of its pods. */
     public List<Long> processesOfOne() {
         return processes.of(pods().getFirst());
+    }
+
+    /** The processes of the operator that leads, to be frozen or killed alone. */
+    public List<Long> processesOfLead() {
+        return processes.of(lead());
     }
 
     /** Kills whatever runs now; see {@link Victim#kill}. */

@@ -57,6 +57,7 @@ class OperatorConfigIT {
                     () -> page.get().matches("(?s).*valkey_operator_reconcile_seconds_count [1-9].*"));
             assertThat(page.get())
                     .contains(
+                            "valkey_operator_leader 1",
                             "valkey_operator_waiting_clusters{reason=\"blocked\"}",
                             "valkey_operator_actions_total{action=\"FailoverAfterCrash\"} 0")
                     .doesNotContain("shop");

@@ -96,7 +96,11 @@ class RightsIT {
                         .filter(right -> !NOT_SEEN.containsKey(right))
                         .toList());
 
-        assertThat(scenario.bench().audit().since(0)).isNotEmpty().noneMatch(Request::forbidden);
+        // TwoOperatorsIT takes the right to the Lease away. After any other scenario, a refused Lease fails that
+        // scenario.
+        assertThat(scenario.bench().audit().since(0))
+                .isNotEmpty()
+                .noneMatch(request -> request.forbidden() && !request.resource().equals("leases"));
         assertThat(shipped(scenario)).as("excuses are about shipped rights").containsAll(NOT_SEEN.keySet());
         SortedSet<String> unused = unused(scenario);
         System.out.println("Shipped rights that this run has not used: " + unused);

@@ -159,6 +159,8 @@ class BoundaryTest {
             .and()
             .doNotHaveSimpleName("BackupPlanner")
             .and()
+            .doNotHaveSimpleName("StandbyPlanner")
+            .and()
             .doNotHaveSimpleName("SpecInForce")
             .should(useOnlyLowerRooms());
 

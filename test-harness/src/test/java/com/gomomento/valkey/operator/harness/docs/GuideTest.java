@@ -52,8 +52,8 @@ class GuideTest {
         JsonNode cluster = manifest.spec("ValkeyCluster");
         int shards = cluster.path("shards").asInt(1);
         int servers = shards * (1 + cluster.path("replicasPerShard").asInt());
-        int places = 2 * servers + 4;
-        int claims = 2 * servers + shards;
+        int places = servers + 4;
+        int claims = servers + shards;
         JsonNode hard = manifest.spec("ResourceQuota").path("hard");
 
         for (String resource : List.of("cpu", "memory")) {

@@ -39,11 +39,12 @@ class ShippedOperatorTest {
     }
 
     @Test
-    void isOneReplicaWithoutLeaderElection() {
+    void isOneReplicaUnlessSomebodyScalesIt() {
         assertThat(deployment.getMetadata().getNamespace() + "/"
                         + deployment.getMetadata().getName())
                 .isEqualTo("valkey-operator/valkey-operator");
-        assertThat(deployment.getSpec().getReplicas()).isEqualTo(1);
-        assertThat(DOCUMENTS).noneMatch(document -> document.contains("leases"));
+        assertThat(deployment.getSpec().getReplicas())
+                .as("Kubernetes' default is 1")
+                .isNull();
     }
 }

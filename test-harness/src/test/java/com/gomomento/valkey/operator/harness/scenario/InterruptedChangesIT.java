@@ -42,19 +42,19 @@ class InterruptedChangesIT {
         }
     }
 
-    /** Two operators work, and one of them is asleep for a part of the changes. */
+    /** The lead sleeps until the standby has taken over a part of the changes, and wakes up in the middle of a step. */
     @Test
     void twoOperatorsOfWhichOneSleeps(Scenario scenario) throws IOException {
         Operator operator = scenario.bench().operator();
         try (Changes changes = new Changes(scenario)) {
             operator.scale(2);
-            List<Long> sleeper = operator.processesOfOne();
+            List<Long> sleeper = operator.processesOfLead();
             changes.begin();
             Patience.pause(Duration.ofSeconds(4));
             HostProcesses.signal(HostProcesses.Signal.STOP, sleeper);
             scenario.history().note("one operator frozen");
             try {
-                Patience.pause(Duration.ofSeconds(10));
+                Patience.pause(Duration.ofSeconds(20));
             } finally {
                 HostProcesses.signal(HostProcesses.Signal.CONT, sleeper);
                 scenario.history().note("operator thawed");
@@ -62,6 +62,22 @@ class InterruptedChangesIT {
             changes.assertDone();
         } finally {
             operator.scale(1);
+        }
+    }
+
+    /** That operator knows no Lease, so both act until it stops. */
+    @Test
+    void theOperatorOfFormatFourIsUpgradedMeanwhile(Scenario scenario) throws IOException {
+        Operator operator = scenario.bench().operator();
+        try {
+            operator.install(Release.FORMAT_FOUR, scenario.bench().machines());
+            try (Changes changes = new Changes(scenario)) {
+                changes.begin();
+                operator.install();
+                changes.assertDone();
+            }
+        } finally {
+            operator.install();
         }
     }
 

@@ -49,7 +49,7 @@ class StandaloneOperatorsIT {
     /** The one that wakes up knows only the old primary. */
     private static void failOverWhileOneSleeps(Scenario scenario, Standalone jobs) throws IOException {
         jobs.store("before");
-        List<Long> sleeper = scenario.bench().operator().processesOfOne();
+        List<Long> sleeper = scenario.bench().operator().processesOfLead();
         Pod killed = jobs.primary();
         HostProcesses.signal(HostProcesses.Signal.STOP, sleeper);
         try {

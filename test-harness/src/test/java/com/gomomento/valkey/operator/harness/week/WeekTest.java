@@ -73,9 +73,9 @@ class WeekTest {
         assertThat(cluster.at("/placement/zoneSpread").asText()).isEqualTo("required");
         assertThat(specs.config("base")).containsEntry("valkey", Map.of("maxmemory-policy", "noeviction"));
         assertThat(specs.quota(3).getSpec().getHard())
-                .containsEntry("requests.cpu", new Quantity("1600m"))
-                .containsEntry("requests.memory", new Quantity("1Gi"))
-                .containsEntry("requests.storage", new Quantity("640Mi"));
+                .containsEntry("requests.cpu", new Quantity("1200m"))
+                .containsEntry("requests.memory", new Quantity("768Mi"))
+                .containsEntry("requests.storage", new Quantity("384Mi"));
     }
 
     @Test

@@ -75,7 +75,10 @@ public final class MaxmemoryRule implements Rule.Repair {
         if (follows != RunningDirectives.followsLimits(pod)) {
             notes.put(Markers.FOLLOWS_LIMITS, follows ? "true" : "");
         }
-        if (wanted < Math.min(own, present)
+        // The plan that lowers maxmemory may also end a resize. Only this note then shows that the value is too low.
+        boolean isResized =
+                !pod.annotations().getOrDefault(Markers.RESIZED_TO, "").isEmpty();
+        if (wanted < (isResized ? present : Math.min(own, present))
                 && !Long.toString(wanted).equals(pod.annotations().get(ShardMemory.LOWERED_TO))) {
             notes.put(ShardMemory.LOWERED_TO, Long.toString(wanted));
         }

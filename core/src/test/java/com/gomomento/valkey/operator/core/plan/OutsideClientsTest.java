@@ -149,6 +149,23 @@ class OutsideClientsTest {
         assertThat(announcedPorts()).isEmpty();
     }
 
+    /** Primaries behind a network partition can elect a replica there. The operator's side does not hear of that. */
+    @Test
+    void theFirstPortAlsoWaitsForASilentReplica() {
+        scene = Scene.active(1, 1);
+        SceneNode node = scene.node(0, 0);
+        ports.put(1, node);
+        node.tells.putAll(Map.of(Announcement.TYPE, "hostname", Announcement.PORT, "0"));
+        scene.node(0, 1).tells.put(Announcement.TYPE, "hostname");
+        assertThat(announcedPorts()).containsExactly("32001");
+
+        scene.node(0, 1).answers = false;
+        assertThat(announcedPorts()).isEmpty();
+
+        scene.node(0, 1).vanished();
+        assertThat(announcedPorts()).containsExactly("32001");
+    }
+
     /** Cilium forgets an address when it leaves any EndpointSlice of the Service. */
     @Test
     void theFirstPortsEndpointSliceOfAnEarlierReleaseGoesBeforeThePodsGetThatPort() {

@@ -108,24 +108,19 @@ public final class AnnounceRule implements Rule.Repair {
                 .orElse(Map.of(Announcement.TYPE, Announcement.BY_NAME));
     }
 
-    /** True if all servers redirect by hostname. A silent primary may have missed that change, so it is waited for until a port is announced. */
+    /**
+     * True if all servers redirect by hostname. A silent server may have missed that change, so it is waited for until a port is announced.
+     * That holds for a replica, too, because primaries behind a network partition may have elected it.
+     */
     private static boolean allUseNames(Situation situation) {
         boolean begun = situation.live().stream()
                 .anyMatch(member -> !told(member)
                         .getOrDefault(portDirective(situation), "0")
                         .equals("0"));
-        boolean silentPrimary = situation.members().values().stream()
-                .anyMatch(member -> member.silent() && mayOwnSlots(member, situation));
-        return (begun || !silentPrimary)
+        return (begun || situation.members().values().stream().noneMatch(Member::silent))
                 && situation.live().stream()
                         .allMatch(member ->
                                 Announcement.BY_NAME.equals(told(member).get(Announcement.TYPE)));
-    }
-
-    /** No peer may know the slots yet of a server that has just started from a volume. */
-    private static boolean mayOwnSlots(Member silent, Situation situation) {
-        return situation.cluster().isBelievedOwner(silent)
-                || situation.shardOf(silent).owner().isEmpty();
     }
 
     private static Function<Member, Map<String, String>> inside(Situation situation) {

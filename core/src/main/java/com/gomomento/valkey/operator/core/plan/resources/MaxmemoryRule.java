@@ -75,11 +75,8 @@ public final class MaxmemoryRule implements Rule.Repair {
         if (follows != RunningDirectives.followsLimits(pod)) {
             notes.put(Markers.FOLLOWS_LIMITS, follows ? "true" : "");
         }
-        // The plan that lowers maxmemory may also end a resize. Only this note then shows that the value is too low.
-        boolean isResized =
-                !pod.annotations().getOrDefault(Markers.RESIZED_TO, "").isEmpty();
-        if (wanted < (isResized ? present : Math.min(own, present))
-                && !Long.toString(wanted).equals(pod.annotations().get(ShardMemory.LOWERED_TO))) {
+        // The command may take effect after the pod has grown. Only this note then shows that the value is too low.
+        if (wanted < present && !Long.toString(wanted).equals(pod.annotations().get(ShardMemory.LOWERED_TO))) {
             notes.put(ShardMemory.LOWERED_TO, Long.toString(wanted));
         }
         if (!notes.isEmpty()) {

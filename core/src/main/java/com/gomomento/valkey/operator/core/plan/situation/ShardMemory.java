@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.backup.MoverUser;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.plan.Markers;
+import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.server.PodLimits;
 import com.gomomento.valkey.operator.core.plan.server.RunningDirectives;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class ShardMemory {
 
-    /** On a pod: the bytes to which the operator has last lowered its server's {@code maxmemory} for the sake of real limits. It stays. */
+    /** On a pod: the bytes to which the operator has last lowered its server's {@code maxmemory}, or is about to. It stays. */
     public static final String LOWERED_TO = Markers.PREFIX + "maxmemory-lowered-to";
 
     private ShardMemory() {}
@@ -56,12 +57,17 @@ public final class ShardMemory {
                 || isRaisedByMover(member, situation);
     }
 
-    /** The mover of a restore raises {@code maxmemory} for the time of its copy, so that the data of a full server gets back in. */
+    /**
+     * The mover of a restore raises {@code maxmemory} for the time of its copy, so that the data of a full server gets back in. The value
+     * of the spec is not the mover's, because the operator sets it before the pod notes its new size.
+     */
     public static boolean isRaisedByMover(Member member, Situation situation) {
         return Filling.of(situation)
                         .filter(fill -> fill.user() == MoverUser.RESTORE && fill.closes(member.shard()))
                         .isPresent()
                 && member.live()
+                && present(member)
+                        != ServerConfig.maxmemory(situation.inputs().templates().specOf(member.shard()))
                 && limits(member, situation)
                         .filter(limits -> present(member) > limits.maxmemory() && present(member) != Long.MAX_VALUE)
                         .isPresent();

@@ -15,6 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The limits and settings of a shard's primary, read when the mover logged in.
@@ -35,7 +38,7 @@ public record Primary(
         Cluster.Mode mode,
         Cluster.Shard shard,
         SlotSet slots,
-        String version,
+        Version version,
         int databases,
         long memoryBytes,
         boolean hasMaxmemory,
@@ -56,6 +59,22 @@ public record Primary(
             "set-max-intset-entries",
             "zset-max-listpack-entries");
 
+    /** What a server reports as its version, and the release with which that text begins. */
+    record Version(String text, Optional<ServerVersion> release) {
+        private static final Pattern RELEASE = Pattern.compile("\\d{1,4}\\.\\d{1,4}");
+
+        static Version of(String text) {
+            Matcher start = RELEASE.matcher(text);
+            return new Version(
+                    text, start.lookingAt() ? Optional.of(ServerVersion.parse(start.group())) : Optional.empty());
+        }
+
+        /** False for an unknown release. Such a server refuses by itself what it can't hold. */
+        boolean isOlderThan(int major, int minor) {
+            return release.isPresent() && release.get().compareTo(new ServerVersion(major, minor, 0)) < 0;
+        }
+    }
+
     static Primary read(Cluster.Mode mode, Cluster.Shard shard, Connection connection) throws IOException {
         SlotSet slots = Servers.slots(mode, shard.primary(), connection::call);
         Info info = Info.read(connection);
@@ -74,7 +93,7 @@ public record Primary(
                 mode,
                 shard,
                 slots,
-                info.text("valkey_version"),
+                Version.of(info.text("valkey_version")),
                 (int) config.number(databasesDirective(mode), 1),
                 maxmemory > 0 ? maxmemory : limit > 0 ? limit : Long.MAX_VALUE,
                 maxmemory > 0,
@@ -131,7 +150,7 @@ public record Primary(
         String remedy = "set " + databasesDirective(mode) + " to " + (database + 1L)
                 + " or more in spec.valkey of the ValkeyConfig";
         throw new Refusal("the data has keys in database " + database + ", which the servers lack; "
-                + (mode == Cluster.Mode.CLUSTER && isOlderThan(9, 0)
+                + (mode == Cluster.Mode.CLUSTER && version.isOlderThan(9, 0)
                         ? "use Standalone mode, or use Valkey 9 and " + remedy
                         : remedy));
     }
@@ -142,8 +161,8 @@ public record Primary(
         if (value.kind() == Value.Kind.HASH_WITH_TTLS) {
             requireFieldTtls(key.name());
         }
-        if (value.kind() == Value.Kind.PATH_HASH && isOlderThan(9, 2)) {
-            throw new Refusal("the key " + Quoting.quote(key.name()) + " is a path hash, which Valkey " + version
+        if (value.kind() == Value.Kind.PATH_HASH && version.isOlderThan(9, 2)) {
+            throw new Refusal("the key " + Quoting.quote(key.name()) + " is a path hash, which Valkey " + version.text()
                     + " can't hold; use Valkey 9.2 or later");
         }
         long longest = Math.max(value.longestWord(), key.name().length);
@@ -161,9 +180,9 @@ public record Primary(
 
     /** Throws a {@link Refusal} unless the server can hold a TTL on a field of this hash. */
     void requireFieldTtls(byte[] hash) {
-        if (isOlderThan(9, 0)) {
-            throw new Refusal("the hash " + Quoting.quote(hash) + " has fields with a TTL, which Valkey " + version
-                    + " can't hold; use Valkey 9 or later");
+        if (version.isOlderThan(9, 0)) {
+            throw new Refusal("the hash " + Quoting.quote(hash) + " has fields with a TTL, which Valkey "
+                    + version.text() + " can't hold; use Valkey 9 or later");
         }
     }
 
@@ -172,9 +191,5 @@ public record Primary(
         return new Refusal("the data does not fit into shard " + shard.index() + ", because pod " + pod() + " "
                 + whatHappened + "; raise spec.resources.memory of the ValkeyConfig"
                 + (mode == Cluster.Mode.CLUSTER ? ", or add shards" : ""));
-    }
-
-    private boolean isOlderThan(int major, int minor) {
-        return ServerVersion.parse(version).compareTo(new ServerVersion(major, minor, 0)) < 0;
     }
 }

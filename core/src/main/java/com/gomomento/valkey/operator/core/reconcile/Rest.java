@@ -152,13 +152,23 @@ public final class Rest {
         Instant until = Collections.min(List.of(settled.orElseThrow().until(), ledger.nextHeartbeat()));
         Duration pace = RestPace.USUAL;
         if (isCalm(now)) {
-            Instant look = checks(ledger.access())
-                    .map(due -> due.plus(LATE_CHECK))
+            Instant look = Stream.concat(
+                            checks(ledger.access()).map(due -> due.plus(LATE_CHECK)), checksOutOfStep(ledger))
                     .min(Comparator.naturalOrder())
                     .orElse(until);
             pace = Collections.max(List.of(pace, Duration.between(now, look)));
         }
         return new ReconcileLoop.Outcome(ledger, Collections.min(List.of(pace, Duration.between(now, until))), false);
+    }
+
+    /**
+     * Returns the checks of users that can't wait for the next heartbeat. They are made on time, so that they are due again with that
+     * heartbeat. A late check would come 30 s after the last one, and so would stay between two heartbeats for good.
+     */
+    private static Stream<Instant> checksOutOfStep(Ledger ledger) {
+        return ledger.access().users().values().stream()
+                .map(AccessLedger.UsersCheck::due)
+                .filter(due -> due.plus(LATE_CHECK).isBefore(ledger.nextHeartbeat()));
     }
 
     /** Returns the last plan's observation while the rest lasts. A clock that was set back ends the rest, too. */

@@ -256,13 +256,7 @@ class RestTest implements KubernetesPort, ValkeyPort {
 
     @Test
     void aCheckOfUsersThatIsDueReadsKubernetesButNeedsNoPlan() {
-        SceneNode node = scene.node(0, 0);
-        AccessLedger.UsersCheck check = new AccessLedger.UsersCheck(
-                node.id, scene.accessFile().fingerprint(), Scene.NOW.plusSeconds(15), Optional.empty());
-        scene.ledger = Ledger.EMPTY
-                .of(scene.uid, Scene.NOW)
-                .withAccess(new AccessLedger(
-                        new TreeMap<>(Map.of(node.name, check)), new TreeMap<>(), new TreeMap<>(), Optional.empty()));
+        checkUsersAt(Scene.NOW.plusSeconds(15));
         runUntil(15);
 
         assertThat(reads).containsOnly(0L, 15L);
@@ -274,6 +268,27 @@ class RestTest implements KubernetesPort, ValkeyPort {
         assertThat(plans).as("after a change that no watch has reported").startsWith(0L, 20L);
     }
 
+    /** Otherwise a check that is not yet due at one heartbeat misses all later ones, too, and the cluster has two looks in 30 s for good. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 10})
+    void theChecksOfUsersOfACalmClusterJoinItsHeartbeats(int firstCheck) {
+        loop.watchNodes(_ -> {});
+        Instant check = Scene.NOW.plusSeconds(firstCheck);
+        Instant last = Scene.NOW;
+        while (seconds() < 180) {
+            scene.now = due;
+            if (!check.isAfter(scene.now)) {
+                assertThat(Duration.between(last, scene.now)).isLessThanOrEqualTo(Duration.ofSeconds(30));
+                last = scene.now;
+                check = last.plusMillis(14_500);
+            }
+            checkUsersAt(check);
+            step();
+        }
+
+        assertThat(looks).endsWith(90L, 120L, 150L, 180L);
+    }
+
     @Test
     void aClockThatIsSetBackEndsTheRest() {
         runUntil(5);
@@ -282,6 +297,16 @@ class RestTest implements KubernetesPort, ValkeyPort {
         step();
 
         assertThat(plans).containsExactly(0L, -3600L);
+    }
+
+    private void checkUsersAt(Instant time) {
+        SceneNode node = scene.node(0, 0);
+        AccessLedger.UsersCheck check =
+                new AccessLedger.UsersCheck(node.id, scene.accessFile().fingerprint(), time, Optional.empty());
+        scene.ledger = scene.ledger
+                .of(scene.uid, scene.now)
+                .withAccess(new AccessLedger(
+                        new TreeMap<>(Map.of(node.name, check)), new TreeMap<>(), new TreeMap<>(), Optional.empty()));
     }
 
     private void runUntil(int seconds) {

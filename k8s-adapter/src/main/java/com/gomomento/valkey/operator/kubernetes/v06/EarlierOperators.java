@@ -6,8 +6,6 @@ import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +26,8 @@ public record EarlierOperators(ApiServer api, InstantSource clock) {
         List<String> names = new ArrayList<>();
         for (String selector : SELECTORS) {
             // Other programs may have such a label, but not in a Deployment with this service account.
-            Answer answer = api.get(ResourceKind.POD.path(self.namespace())
-                    + "?fieldSelector=spec.serviceAccountName%3Dvalkey-operator&labelSelector="
-                    + URLEncoder.encode(selector + ",pod-template-hash", StandardCharsets.UTF_8));
+            Answer answer = api.get(ResourceKind.POD.path(self.namespace(), selector + ",pod-template-hash")
+                    + "&fieldSelector=spec.serviceAccountName%3Dvalkey-operator");
             if (!answer.successful() && !answer.forbidden()) {
                 throw new KubernetesUnavailableException(
                         "the pods of namespace " + self.namespace() + " can't be listed: " + answer.words());

@@ -76,7 +76,7 @@ public record Leases(ApiServer api, ObjectName self, InstantSource clock) implem
 
     @Override
     public Optional<Set<String>> otherOperators() {
-        Answer answer = api.get(ResourceKind.POD.path(self.namespace()) + "?labelSelector=app%3D" + Markers.OPERATOR);
+        Answer answer = api.get(ResourceKind.POD.path(self.namespace(), "app=" + Markers.OPERATOR));
         List<KubeObject> pods = answer.body().objects("items");
         if (pods.stream().noneMatch(pod -> pod.objectName().equals(self))) {
             // The call has failed, or the operators do not have this label.

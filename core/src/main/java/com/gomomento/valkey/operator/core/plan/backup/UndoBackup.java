@@ -46,8 +46,7 @@ public record UndoBackup(RestoreRequest request, Situation situation) {
 
     /** Returns the creation of the ValkeyBackup that the published status names, if it is missing. */
     public static Optional<BackupAction> creation(Situation situation) {
-        return Filling.preparing(situation)
-                .filter(RestoreRequest::isReadOnly)
+        return Filling.readOnlyRequest(situation)
                 .filter(request -> new UndoBackup(request, situation).backup().isEmpty())
                 .flatMap(RestoreRequest::undoBackup)
                 .map(BackupAction.Create::new);

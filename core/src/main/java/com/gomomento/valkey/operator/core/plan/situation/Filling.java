@@ -45,13 +45,14 @@ public final class Filling {
         return status.details().restoreRequest().filter(RestoreRequest::isPreparing);
     }
 
-    /** True if the published status lets clients only read, because the present data is backed up for a restore. */
+    /** Returns the request for a restore if the published status lets clients only read, because the present data is backed up for it. */
+    public static Optional<RestoreRequest> readOnlyRequest(Situation situation) {
+        return situation.cluster().published().flatMap(ClusterStatus::readOnlyRequest);
+    }
+
+    /** True if there is a {@link #readOnlyRequest}. */
     public static boolean isReadOnly(Situation situation) {
-        return situation
-                .cluster()
-                .published()
-                .flatMap(ClusterStatus::readOnlyRequest)
-                .isPresent();
+        return readOnlyRequest(situation).isPresent();
     }
 
     /** Returns what the user wants for slots whose data is lost. */

@@ -122,12 +122,8 @@ final class Faults {
                     KILL_PRIMARY_MACHINE ->
                 new PrimaryFaults(world, this, machines, partitions).strike(happening.kind(), dice);
             case KILL_LEAD_WITH_PRIMARY, PAUSE_LEAD, CUT_LEAD_OFF, LEAD_LOSES_API, REPLACE_LEAD ->
-                new LeadFaults(world, this)
-                        .strike(
-                                happening.kind(),
-                                dice,
-                                () -> new PrimaryFaults(world, this, machines, partitions)
-                                        .strike(Happening.Kind.KILL_PRIMARY_MACHINE, dice));
+                new LeadFaults(world, this, new PrimaryFaults(world, this, machines, partitions))
+                        .strike(happening.kind(), dice);
             case TAINT_MACHINES -> lasting(dice, 5_000, 20_000, world.machines().taintAll());
             case KILL_ALL_SERVERS, KILL_MAJORITY, KILL_SHARD -> onCluster(happening.kind(), dice);
             case CRASH_OPERATOR,

@@ -21,20 +21,22 @@ final class LeadFaults {
 
     private final World world;
     private final Faults faults;
+    private final PrimaryFaults primaries;
 
-    LeadFaults(World world, Faults faults) {
+    LeadFaults(World world, Faults faults, PrimaryFaults primaries) {
         this.world = world;
         this.faults = faults;
+        this.primaries = primaries;
     }
 
-    /** {@code killPrimary} lets the Kubernetes node of a primary die, and counts the fault. */
-    void strike(Kind kind, Dice dice, Runnable killPrimary) {
+    void strike(Kind kind, Dice dice) {
         OperatorHost lead = world.lead();
         long millis = dice.between(2_000, PrimaryFaults.LONGEST_MILLIS);
         world.trace().tell("fault", kind + " " + lead.pod());
         switch (kind) {
             case KILL_LEAD_WITH_PRIMARY -> {
-                killPrimary.run();
+                // This counts the fault.
+                primaries.strike(Kind.KILL_PRIMARY_MACHINE, dice);
                 lead.crash(RESTART_MILLIS);
             }
             case PAUSE_LEAD -> {

@@ -43,19 +43,37 @@ final class OperatorHost {
     private final long lateMillis;
     private final ApiWeather apiWeather = new ApiWeather();
     private final CommandWeather commandWeather = new CommandWeather();
+    private final FaultInWrite comingCrash = new FaultInWrite();
+    private final FaultInWrite comingPause = new FaultInWrite();
     private Life life = new Life();
     private Optional<Mirror> mirror = Optional.empty();
     private Optional<SimOperator> operator = Optional.empty();
     private long starts;
-    private int writesUntilCrash;
-    private long restartMillis;
-    private int writesUntilPause;
-    private long pauseMillis;
     private int pods = 1;
     private Optional<Leadership> leadership = Optional.empty();
 
     /** Everything that the world wants to hear from an operator. */
     record Hooks(WriteListener writes, CommandListener commands, Journal journal) {}
+
+    /** A fault that strikes after some more writes, and lasts for {@code millis}. */
+    private static final class FaultInWrite {
+        private int writesLeft;
+        private long millis;
+
+        void schedule(int writes, long lastingMillis) {
+            writesLeft = writes;
+            millis = lastingMillis;
+        }
+
+        void cancel() {
+            writesLeft = 0;
+        }
+
+        /** Counts a write. Returns true if the fault is due with it. */
+        boolean countWrite() {
+            return writesLeft > 0 && --writesLeft == 0;
+        }
+    }
 
     OperatorHost(World world, String name, Dice dice, Program program, Hooks hooks, long lateMillis) {
         Truth truth = world.truth();
@@ -186,20 +204,16 @@ final class OperatorHost {
 
     private void countWrite() {
         operator.ifPresent(SimOperator::wrote);
-        if (writesUntilCrash > 0) {
-            writesUntilCrash--;
-            if (writesUntilCrash == 0 && faults.admits(1)) {
-                faults.strike();
-                crash(restartMillis);
-            }
+        if (comingCrash.countWrite() && faults.admits(1)) {
+            faults.strike();
+            crash(comingCrash.millis);
         }
         // Steps happen inside each other. Any other step that is under way would stand still, too.
-        boolean isOnlyStep = writesUntilPause > 0
-                && world.operators().stream().mapToLong(OperatorHost::steps).sum() == 1
-                && steps() == 1;
-        if (isOnlyStep && --writesUntilPause == 0 && faults.admits(1)) {
-            pause(pauseMillis);
-            timeline.pass(Duration.ofMillis(pauseMillis));
+        boolean isOnlyStep = steps() == 1
+                && world.operators().stream().mapToLong(OperatorHost::steps).sum() == 1;
+        if (isOnlyStep && comingPause.countWrite() && faults.admits(1)) {
+            pause(comingPause.millis);
+            timeline.pass(Duration.ofMillis(comingPause.millis));
         }
     }
 
@@ -217,8 +231,7 @@ final class OperatorHost {
 
     /** Lets the process stand still just after its {@code count}th write from now. The rest of that step rests on old news. */
     void pauseInWrite(int count, long millis) {
-        writesUntilPause = count;
-        pauseMillis = millis;
+        comingPause.schedule(count, millis);
     }
 
     /** Ends the process with SIGTERM. The next one starts in a new pod. */
@@ -236,7 +249,7 @@ final class OperatorHost {
             return;
         }
         life.end();
-        writesUntilCrash = 0;
+        comingCrash.cancel();
         faults.lastsFor(restartAfterMillis);
         long mine = starts;
         timeline.after(restartAfterMillis, () -> {
@@ -248,8 +261,7 @@ final class OperatorHost {
 
     /** Ends the process just after its {@code count}th write from now took effect. */
     void crashInWrite(int count, long restartAfterMillis) {
-        writesUntilCrash = count;
-        restartMillis = restartAfterMillis;
+        comingCrash.schedule(count, restartAfterMillis);
     }
 
     /**
@@ -259,7 +271,7 @@ final class OperatorHost {
     void rewind(long version, long silentMillis) {
         faults.lastsFor(silentMillis);
         life.end();
-        writesUntilCrash = 0;
+        comingCrash.cancel();
         timeline.after(0, () -> {
             start();
             mirror.ifPresent(present -> present.rewind(version, silentMillis));
@@ -277,8 +289,8 @@ final class OperatorHost {
     void heal() {
         apiWeather.clear();
         commandWeather.clear();
-        writesUntilCrash = 0;
-        writesUntilPause = 0;
+        comingCrash.cancel();
+        comingPause.cancel();
         if (life.ended()) {
             start();
         } else {

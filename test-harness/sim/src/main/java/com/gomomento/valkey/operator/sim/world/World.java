@@ -9,8 +9,6 @@ import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
-import com.gomomento.valkey.operator.core.observe.PodView;
-import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.plan.Plan;
 import com.gomomento.valkey.operator.core.plan.Planning;
 import com.gomomento.valkey.operator.sim.Dice;
@@ -21,7 +19,6 @@ import com.gomomento.valkey.operator.sim.check.OneLead;
 import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.check.Truth;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
-import com.gomomento.valkey.operator.sim.kubernetes.Containers;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
 import com.gomomento.valkey.operator.sim.kubernetes.Machines;
@@ -29,7 +26,6 @@ import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Resizing;
 import com.gomomento.valkey.operator.sim.kubernetes.SimLease;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
-import com.gomomento.valkey.operator.sim.valkey.Server;
 import com.gomomento.valkey.operator.sim.valkey.ValkeyNetwork;
 import com.gomomento.valkey.operator.sim.valkey.Workload;
 import java.util.ArrayList;
@@ -79,7 +75,8 @@ final class World {
         this.dice = new Dice(scenario.seed() * 31 + 7);
         this.api = new ApiServer(timeline, dice.split());
         this.network = new ValkeyNetwork(timeline, dice.split());
-        this.machines = new Machines(api, timeline, dice.split(), containers(), scenario.machines());
+        ServerContainers containers = new ServerContainers(this);
+        this.machines = new Machines(api, timeline, dice.split(), containers, scenario.machines());
         this.truth = new Truth(timeline, api, machines, network, roster);
         boolean joined = scenario.probe()
                 .filter(probe -> probe.kind() == Probe.Kind.SECOND_AT_WRITE)
@@ -104,7 +101,7 @@ final class World {
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);
         api.listen(this::balance);
-        network.onExit(this::exit);
+        network.onExit(containers::exit);
         this.backups = scenario.clusters().stream()
                         .allMatch(plan -> plan.data().backup().isEmpty()
                                 && plan.data().bootstrap().isEmpty())
@@ -311,46 +308,6 @@ final class World {
         timeline.after(TICK_MILLIS, this::tick);
     }
 
-    private Containers containers() {
-        return new Containers() {
-            @Override
-            public Optional<PodView.Exit> start(String ip, Stored pod, String serverConfig) {
-                return new ServerStarter(World.this).start(ip, pod, serverConfig);
-            }
-
-            @Override
-            public boolean resize(String ip, Limits limits) {
-                return network.at(ip).filter(server -> server.limit(limits)).isPresent();
-            }
-
-            @Override
-            public String log(String ip) {
-                return network.at(ip).map(Server::log).orElse("");
-            }
-
-            @Override
-            public void terminate(String ip) {
-                network.at(ip).ifPresent(Server::terminate);
-            }
-
-            @Override
-            public void stop(String ip) {
-                network.at(ip).ifPresent(server -> {
-                    roster.find(server.id()).ifPresent(invariants::ending);
-                    network.kill(server);
-                    closePorts(server);
-                    trace.tell("kubelet", "process at " + ip + " has ended");
-                });
-            }
-        };
-    }
-
-    private void exit(Server server) {
-        roster.find(server.id())
-                .flatMap(process -> machines.container(process.podUid()))
-                .ifPresent(container -> machines.killContainer(container, "Completed", 0));
-    }
-
     /** A load balancer gets its address after some seconds. */
     private void balance(ApiServer.Change change) {
         Stored stored = change.object();
@@ -364,18 +321,6 @@ final class World {
                             stored.uid(),
                             content -> new Content.ForClients(
                                     ((Content.ForClients) content).object(), Optional.of("203.0.113.7"))));
-        }
-    }
-
-    /** A dead Kubernetes node closes no connection. On others, some sandboxes are gone before anybody has tried their ports. */
-    private void closePorts(Server server) {
-        boolean machineLives = roster.find(server.id())
-                .flatMap(process -> api.get(process.pod()))
-                .flatMap(pod -> pod.pod().state().machine())
-                .map(machines.up()::contains)
-                .orElse(true);
-        if (machineLives) {
-            network.ports().close(server.ip(), new Dice(timeline.nowMillis()).pick(List.of(0L, 5L, 300L, 1_000L)));
         }
     }
 

@@ -55,7 +55,6 @@ spec:
             metadata: {type: object}
             spec:
               type: object
-              required: [configRef]
               x-kubernetes-validations:
                 - rule: has(self.tls) == has(oldSelf.tls)
                   fieldPath: .tls
@@ -90,12 +89,15 @@ spec:
                 - rule: "!has(self.bootstrap) || has(oldSelf.bootstrap)"
                   fieldPath: .bootstrap
                   message: bootstrap cannot be added after the cluster was created; create a new cluster with bootstrap
+                - rule: "!has(self.password) || !has(self.acl) || self.acl.all(user, user.username != 'default')"
+                  fieldPath: .password
+                  message: password is for the user default, but acl has that user, too; remove one of them
               properties:
                 configRef:
                   type: string
                   description: >-
-                    Name of the ValkeyConfig with the image, resources and directives of every pod. Up to 253 characters.
-                    Example: small
+                    Name of the ValkeyConfig with the image, resources and directives of every pod. If it is not set, the cluster takes the
+                    default ValkeyConfig, and keeps it when the default changes. Up to 253 characters. Example: small
                   minLength: 1
                   maxLength: 253
                 mode:
@@ -120,11 +122,76 @@ spec:
                   default: 0
                   minimum: 0
                   maximum: 499
+                resources:
+                  type: object
+                  description: CPU and memory of each pod, in place of those of the ValkeyConfig. Its spec.overrides must allow them.
+                  properties:
+                    cpu:
+                      description: Cores, from 1m to 4096, such as 500m, 0.5 or 2.
+                      x-kubernetes-preserve-unknown-fields: true
+                    memory:
+                      description: >-
+                        Bytes, such as 512Mi or 4Gi; 16Mi or more. Up to 32 characters.
+                      x-kubernetes-int-or-string: true
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: >-
+                            type(self) == int ? self >= 16777216
+                            : isQuantity(string(self)) && quantity(string(self)).compareTo(quantity('16Mi')) >= 0
+                          messageExpression: >-
+                            'memory is \'' + string(self) + '\', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi'
+                          message: memory must be a quantity of 16Mi or more, such as 512Mi or 4Gi
+                    cpuLimit:
+                      type: string
+                      description: >-
+                        None makes cpu a request only, so that a server may use what its Kubernetes node has to spare. Such a pod is replaced
+                        for each change of its resources. If it is not set, the ValkeyConfig decides.
+                      enum: [SameAsRequest, None]
+                valkey:
+                  type: object
+                  description: >-
+                    Server directives as in valkey.conf, which win over those of the ValkeyConfig. Its spec.overrides must allow them. Up
+                    to 256 entries. Example: {maxmemory-policy: allkeys-lru}
+                  maxProperties: 256
+                  # As in a ValkeyConfig, the ValidatingAdmissionPolicy in operator.yaml checks the values.
+                  additionalProperties:
+                    x-kubernetes-preserve-unknown-fields: true
+                password:
+                  type: object
+                  description: >-
+                    Gives the user default a password and the rights of an application, as requirepass does. With {}, the operator
+                    generates the password. The Secret {cluster}-app then has the address, the password and a URI with both.
+                  properties:
+                    secretRef:
+                      type: object
+                      description: Takes the password from a Secret of your own. The operator follows its changes.
+                      required: [name]
+                      properties:
+                        name:
+                          type: string
+                          description: >-
+                            Name of a Secret in the cluster's namespace. Up to 253 characters. Example: shop-password
+                          minLength: 1
+                          maxLength: 253
+                        key:
+                          type: string
+                          description: >-
+                            Key of the password in the Secret. If it is not set, the key is password. Up to 253 characters.
+                            Example: valkey-password
+                          minLength: 1
+                          maxLength: 253
+                    gracePeriodSeconds:
+                      type: integer
+                      description: >-
+                        How long the previous password stays valid after a change. Open connections stay after that. With 0, it ends at
+                        once, and all connections of the user are closed. From 0 to 2592000. Default: 3600. Example: 86400
+                      minimum: 0
+                      maximum: 2592000
                 acl:
                   type: array
                   description: >-
-                    Client users. If the list is empty, everybody who can reach the cluster may do everything. Otherwise the user
-                    named default is off unless it is listed. Up to 256 items.
+                    Client users. Without any user and without password, everybody who can reach the cluster may do everything.
+                    Otherwise the user named default is off unless it is listed or password is set. Up to 256 items.
                   maxItems: 256
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [username]
@@ -732,6 +799,39 @@ spec:
                     pods have the namespace's default. Up to 253 characters. Example: valkey
                   maxLength: 253
                   pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
+                securityContext:
+                  type: object
+                  description: >-
+                    The user and the groups of the servers, and of the pods that move data or read volumes. Root is refused. A change
+                    replaces the pods.
+                  properties:
+                    runAsUser:
+                      type: integer
+                      format: int64
+                      description: >-
+                        The user of the processes. From 1 to 2147483647. Default: 999. Example: 1001
+                      minimum: 1
+                      maximum: 2147483647
+                    runAsGroup:
+                      type: integer
+                      format: int64
+                      description: >-
+                        The group of the processes. From 1 to 2147483647. Default: 999. Example: 1001
+                      minimum: 1
+                      maximum: 2147483647
+                    fsGroup:
+                      type: integer
+                      format: int64
+                      description: >-
+                        The group that Kubernetes gives to the volumes. From 1 to 2147483647. Default: 999. Example: 1001
+                      minimum: 1
+                      maximum: 2147483647
+                disruptionBudget:
+                  type: string
+                  description: >-
+                    With None, the cluster has no PodDisruptionBudget, so a drain may evict the only copy of a shard. If it is not set,
+                    it is Managed.
+                  enum: [Managed, None]
                 priorityClassName:
                   type: string
                   description: >-
@@ -1174,9 +1274,22 @@ spec:
                           properties: *secretName
                         credentialsSecretRef:
                           type: object
-                          description: A Secret with the key password, and optionally username, for the login at the source.
+                          description: A Secret with the password, and optionally the key username, for the login at the source.
                           required: [name]
-                          properties: *secretName
+                          properties:
+                            name:
+                              type: string
+                              description: >-
+                                Name of a Secret in the cluster's namespace. Up to 253 characters. Example: shop-secret
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              type: string
+                              description: >-
+                                Key of the password in the Secret. If it is not set, the key is password. Up to 253 characters.
+                                Example: valkey-password
+                              maxLength: 253
+                              pattern: ^\.?[-_a-zA-Z0-9][-._a-zA-Z0-9]*$
                         method:
                           type: string
                           description: >-
@@ -1385,6 +1498,11 @@ spec:
                 endpoint:
                   type: string
                   description: Host and port for clients.
+                binding:
+                  type: object
+                  description: Names the Secret for applications, as the Service Binding specification asks. It is there only with spec.password.
+                  properties:
+                    name: {type: string, description: Name of the Secret.}
                 external:
                   type: object
                   description: Where clients outside of Kubernetes find the cluster. A field is empty while it is not known.
@@ -1442,6 +1560,7 @@ spec:
                               path: {type: string, description: Its file.}
                               args: {type: array, description: Its arguments., items: {type: string}}
                     cpu: {type: string, description: CPU of each server.}
+                    cpuLimit: {type: string, description: Whether that CPU is also a limit., enum: [SameAsRequest, None]}
                     memory: {type: string, description: Memory of each server.}
                     directives:
                       type: array

@@ -159,6 +159,42 @@ spec:
                           messageExpression: >-
                             'memory is \'' + string(self) + '\', allowed is a quantity of 16Mi or more, such as 512Mi or 4Gi'
                           message: memory must be a quantity of 16Mi or more, such as 512Mi or 4Gi
+                    cpuLimit:
+                      type: string
+                      description: >-
+                        None makes cpu a request only, so that a server may use what its Kubernetes node has to spare. Such a pod is replaced
+                        for each change of its resources. If it is set neither here nor in a base, it is SameAsRequest.
+                      enum: [SameAsRequest, None]
+                overrides:
+                  type: object
+                  description: >-
+                    What a cluster may set in its own spec.resources and spec.valkey. If it is set, it replaces the whole field of the
+                    base. If it is set neither here nor in a base, a cluster may set nothing.
+                  properties:
+                    maxCpu:
+                      description: >-
+                        The most cores that a cluster may ask for, such as 2 or 500m. It also lets a cluster set cpuLimit.
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxMemory:
+                      description: >-
+                        The most memory that a cluster may ask for, such as 8Gi. Up to 32 characters.
+                      x-kubernetes-int-or-string: true
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: type(self) == int || isQuantity(string(self))
+                          messageExpression: >-
+                            'maxMemory is \'' + string(self) + '\', allowed is a quantity such as 8Gi'
+                          message: maxMemory must be a quantity such as 8Gi
+                    directives:
+                      type: array
+                      description: >-
+                        The directives that a cluster may set. The name * allows all, also those that load code into the server. Up to 256
+                        items. Example: [maxmemory-policy, notify-keyspace-events]
+                      maxItems: 256
+                      items:
+                        type: string
+                        maxLength: 128
+                        pattern: '^([A-Za-z0-9._-]+|[*])$'
                 exporter:
                   type: object
                   description: Runs a redis_exporter in each pod, on the port 9121 named metrics. A change replaces the pods.

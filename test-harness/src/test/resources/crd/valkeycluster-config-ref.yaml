@@ -1,7 +1,8 @@
 kind: ValkeyCluster
-rule: configRef names a ValkeyConfig and can be changed.
+rule: configRef names a ValkeyConfig, and can be changed or left out.
 base: {configRef: production}
 accepted:
+  - spec: {configRef: null}
   - before: {}
     spec: {configRef: staging}
 refused:

@@ -19,12 +19,14 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.LeasePort;
 import com.gomomento.valkey.operator.core.port.LoadPort;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
+import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.core.port.RolloutPort;
 import com.gomomento.valkey.operator.core.port.VolumePort;
 import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.KnownCredentials;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
+import com.gomomento.valkey.operator.kubernetes.cache.OtherServices;
 import com.gomomento.valkey.operator.kubernetes.cache.SilentNodes;
 import com.gomomento.valkey.operator.kubernetes.cache.StorageClasses;
 import com.gomomento.valkey.operator.kubernetes.cache.UncachedLists;
@@ -53,6 +55,7 @@ import com.gomomento.valkey.operator.kubernetes.write.MoverImage;
 import com.gomomento.valkey.operator.kubernetes.write.ObjectWriter;
 import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter;
 import com.gomomento.valkey.operator.kubernetes.write.ParallelActions;
+import com.gomomento.valkey.operator.kubernetes.write.PasswordWriter;
 import com.gomomento.valkey.operator.kubernetes.write.StatusWriter;
 import com.gomomento.valkey.operator.kubernetes.write.VolumeWriter;
 import io.fabric8.kubernetes.client.Config;
@@ -95,6 +98,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     private final ObjectPort objects;
     private final BackupViews backupViews;
     private final ParallelActions parallel;
+    private final OtherServices otherServices;
 
     private Fabric8KubernetesPort(
             Config config, Journal journal, InstantSource clock, CallTimeouts timeouts, Mirror mirror) {
@@ -115,6 +119,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
         this.objects = new ObjectWriter(writer, parallel, clock);
         this.backupViews = new BackupViews(api, mirror, watches, silentNodes);
         this.volumes = new VolumeWriter(api, mirror, writer, moverImage);
+        this.otherServices = new OtherServices(api, mirror);
         this.snapshots = new Snapshots(
                 api,
                 mirror,
@@ -125,7 +130,8 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
                 backupViews,
                 new VolumeViews(mirror, watches, volumes, new StorageClasses(api)),
                 new ObjectViews(api, mirror, watches),
-                new UncachedLists(api, mirror));
+                new UncachedLists(api, mirror),
+                otherServices);
         this.adoption = new V06Objects(api, mirror, snapshots::complete, clock);
         this.earlier = new EarlierOperators(api, clock);
         this.status = new StatusWriter(writer, mirror, clock);
@@ -287,7 +293,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     @Override
     public List<ActionResult> writeForClients(ClusterDeclaration owner, List<ClientAction> actions) {
-        ClientWriter clients = new ClientWriter(writer, mirror);
+        ClientWriter clients = new ClientWriter(writer, mirror, otherServices);
         return parallel.all(actions, action -> clients.run(owner, action));
     }
 
@@ -331,6 +337,11 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
     @Override
     public Optional<ObjectPort> objects() {
         return Optional.of(objects);
+    }
+
+    @Override
+    public Optional<PasswordPort> passwords() {
+        return Optional.of(new PasswordWriter(writer, mirror));
     }
 
     @Override

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.kubernetes.cache.ClusterObserver;
 import com.gomomento.valkey.operator.kubernetes.cache.LateReferences;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.cache.NamespaceLabels;
+import com.gomomento.valkey.operator.kubernetes.cache.OtherServices;
 import com.gomomento.valkey.operator.kubernetes.cache.UncachedLists;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -40,7 +41,8 @@ record Snapshots(
         BackupViews backups,
         VolumeViews volumes,
         ObjectViews objects,
-        UncachedLists copies) {
+        UncachedLists copies,
+        OtherServices services) {
 
     Snapshot observe(ClusterKey key) {
         return switch (objects.leftovers(key)) {
@@ -51,24 +53,35 @@ record Snapshots(
 
     private Snapshot observe(ClusterKey key, ObjectViews.Left left) {
         Snapshot snapshot = observer.observe(key);
+        if (snapshot instanceof KubernetesPort.Gone) {
+            services.forget(key);
+        }
         if (!(snapshot instanceof Present present)) {
             secrets.forget(key);
             return snapshot;
         }
         return switch (complete(present.catalog(), present.declaration())) {
-            case Decoded.Usable<Catalog>(Catalog catalog) -> withData(present, catalog, left);
+            case Decoded.Usable<Catalog>(Catalog catalog) -> withServices(present, catalog, left);
             case Decoded.Unusable<Catalog>(String sentence) -> new Undecodable(sentence);
         };
     }
 
+    private Snapshot withServices(Present present, Catalog catalog, ObjectViews.Left left) {
+        return switch (services.addTo(present.view(), present.declaration())) {
+            case Decoded.Usable<KubernetesView>(KubernetesView view) ->
+                withData(new Present(present.declaration(), catalog, view, present.published()), left);
+            case Decoded.Unusable<KubernetesView>(String sentence) -> new Undecodable(sentence);
+        };
+    }
+
     /** Adds the cluster's backups, volumes and leftovers. */
-    private Snapshot withData(Present present, Catalog catalog, ObjectViews.Left left) {
+    private Snapshot withData(Present present, ObjectViews.Left left) {
         ClusterDeclaration cluster = present.declaration();
         return switch (volumes.addTo(backups.addTo(present.view(), cluster), cluster)) {
             case Decoded.Usable<KubernetesView>(KubernetesView view) ->
                 new Present(
                         cluster,
-                        catalog,
+                        present.catalog(),
                         backups.addAncestorsTo(objects.addTo(view, cluster, left), cluster),
                         present.published());
             case Decoded.Unusable<KubernetesView>(String sentence) ->
@@ -111,7 +124,7 @@ record Snapshots(
                 && (!Restrictions.needLabels(cluster, catalog)
                         || namespaces.read(key.namespace()) instanceof Decoded.Usable)
                 && secrets.reread(key)
-                && ClusterObserver.reads(ResourceKind.SECRET, key).stream()
+                && ClusterObserver.internalSecrets(key).stream()
                         .allMatch(own -> writer.fetch(ResourceKind.SECRET, own).conclusive());
     }
 }

@@ -39,6 +39,11 @@ public final class AccessMessages {
         return new Reason(Reason.Kind.PROGRESS, "updating the users, " + progress(members, lagging));
     }
 
+    /** Reports that the Secret for applications is not as {@code spec.password} asks yet. */
+    public static Reason bindingUnderWay() {
+        return new Reason(Reason.Kind.PROGRESS, "updating the Secret for applications");
+    }
+
     /** Reports that the internal passwords are being rotated, and that the next step waits for these members. */
     public static Reason rotating(Set<NodeName> lagging) {
         return new Reason(

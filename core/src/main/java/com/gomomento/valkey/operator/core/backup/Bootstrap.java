@@ -58,6 +58,7 @@ public sealed interface Bootstrap {
      *
      * @param method {@code Follow} or {@code Scan}; empty if the mover is to find out
      * @param pauseSeconds for how long the source takes no writes after the cut-over
+     * @param passwordKey the key of the password in {@code credentialsSecret}
      */
     record Source(
             String address,
@@ -67,5 +68,43 @@ public sealed interface Bootstrap {
             Optional<String> certificateSecret,
             Optional<String> credentialsSecret,
             Optional<String> method,
-            int pauseSeconds) {}
+            int pauseSeconds,
+            String passwordKey) {
+
+        /** The key of the password unless the spec names another. */
+        public static final String PASSWORD_KEY = "password";
+
+        /** Creates a source whose Secret has the password under {@link #PASSWORD_KEY}. */
+        public Source(
+                String address,
+                boolean tls,
+                Optional<String> serverName,
+                Optional<String> caSecret,
+                Optional<String> certificateSecret,
+                Optional<String> credentialsSecret,
+                Optional<String> method,
+                int pauseSeconds) {
+            this(
+                    address,
+                    tls,
+                    serverName,
+                    caSecret,
+                    certificateSecret,
+                    credentialsSecret,
+                    method,
+                    pauseSeconds,
+                    PASSWORD_KEY);
+        }
+
+        /** The status has a digest of this text. It leaves the usual key out, so that an upgrade of the operator does not restart an import. */
+        @Override
+        public String toString() {
+            return "Source[address=" + address + ", tls=" + tls + ", serverName=" + serverName + ", caSecret="
+                    + caSecret
+                    + ", certificateSecret=" + certificateSecret + ", credentialsSecret=" + credentialsSecret
+                    + ", method=" + method
+                    + ", pauseSeconds=" + pauseSeconds
+                    + (passwordKey.equals(PASSWORD_KEY) ? "" : ", passwordKey=" + passwordKey) + "]";
+        }
+    }
 }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyPattern;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.Permission;
 import com.gomomento.valkey.operator.core.model.AclUser;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +73,24 @@ final class AccessRules {
         }
     }
 
+    /** Adds the user of {@code spec.password}. Call it after all lists. */
+    void add(Password password, ClusterKey cluster) {
+        String before = listedIn.get(Password.USER);
+        if (before != null) {
+            problems.add("spec.password is for the user 'default', but " + before
+                    + " has that user, too; remove one of them");
+        }
+        checkGracePeriod("spec.password has gracePeriodSeconds ", password.gracePeriodSeconds());
+        UserDeclaration.SecretKey source = password.source(cluster);
+        if (source.name().equals(Password.bindingSecret(cluster))) {
+            problems.add("spec.password.secretRef names Secret '" + source.name()
+                    + "', but the operator writes the Secret of that name; keep the password in another Secret");
+            return;
+        }
+        String field = password.secretRef().isPresent() ? "spec.password.secretRef" : "spec.password";
+        resolved.add(new AclUser(Password.USER, hashes(field, source), List.of(Password.RIGHTS)));
+    }
+
     /** Returns one ACL user per declaration, in the order of the calls to {@code add}. */
     List<AclUser> resolved() {
         return List.copyOf(resolved);
@@ -97,7 +116,8 @@ final class AccessRules {
         List<String> hashes = new ArrayList<>();
         user.passwordHashes().forEach(hash -> hashes.add(hash.toLowerCase(Locale.ROOT)));
         for (UserDeclaration.SecretKey reference : user.passwordSecretRefs()) {
-            hashes.addAll(hashed.computeIfAbsent(reference, _ -> hashes(username, reference)));
+            hashes.addAll(hashed.computeIfAbsent(
+                    reference, _ -> hashes("passwordSecretRefs of user '" + printable(username) + "'", reference)));
         }
         List<String> rules = user.permissions().stream()
                 .takeWhile(_ -> length <= MOST_RULES)
@@ -119,17 +139,20 @@ final class AccessRules {
                     who
                             + " has noPassword and a password, but only one of them is allowed; remove noPassword, or passwordHashes and passwordSecretRefs");
         }
-        long seconds = user.options().gracePeriodSeconds();
+        checkGracePeriod(
+                who + " has passwordGracePeriodSeconds ", user.options().gracePeriodSeconds());
+    }
+
+    private void checkGracePeriod(String field, long seconds) {
         long most = LoginOptions.LONGEST_GRACE_PERIOD.toSeconds();
         if (seconds < 0 || seconds > most) {
-            problems.add(who + " has passwordGracePeriodSeconds " + seconds + ", allowed is 0 to " + most);
+            problems.add(field + seconds + ", allowed is 0 to " + most);
         }
     }
 
-    private List<String> hashes(String username, UserDeclaration.SecretKey reference) {
+    private List<String> hashes(String referrer, UserDeclaration.SecretKey reference) {
         Catalog.Secret secret = catalog.secrets().get(reference.name());
-        String field = "passwordSecretRefs of user '" + printable(username) + "' names Secret '"
-                + printable(reference.name()) + "'";
+        String field = referrer + " names Secret '" + printable(reference.name()) + "'";
         if (secret == null) {
             problems.add(catalog.tenant()
                     .unreadSecret(reference.name())

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param deleting true if {@code metadata.deletionTimestamp} is set
  * @param formedAt {@code status.formedAt}, written just before the first slot is claimed; empty if the cluster never
  *     served
- * @param configRef name of a ValkeyConfig
+ * @param configRef name of a ValkeyConfig; the empty text until a {@link DefaultConfig} has been chosen
  * @param shards {@code spec.shards}, or the size that autoscaling has chosen
  * @param replicasPerShard {@code spec.replicasPerShard}
  * @param acl {@code spec.acl}, the client users

@@ -3,15 +3,18 @@ package com.gomomento.valkey.operator.core.declare;
 import com.gomomento.valkey.operator.core.directive.Directive;
 import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * A ValkeyConfig merged with all ValkeyConfigs that it inherits from. The nearest value wins. Each value keeps the name
@@ -21,20 +24,27 @@ import java.util.function.Function;
  * @param imageRef the nearest value
  * @param cpu the nearest value
  * @param memory the nearest value
+ * @param cpuLimit the nearest value
  * @param directives merged, by {@link Directive#nameOf}
  * @param acl the nearest list of users; lists are not merged, so that a ValkeyConfig can drop users of its base
  * @param exporter the nearest one, as a whole
  * @param sidecars the nearest list, as a whole
+ * @param allowed the nearest {@code overrides}, as a whole
  */
 record ConfigChain(
         List<String> names,
         Optional<Sourced<String>> imageRef,
         Optional<Sourced<String>> cpu,
         Optional<Sourced<String>> memory,
+        Optional<CpuLimit> cpuLimit,
         SortedMap<String, Sourced<String>> directives,
         Optional<Sourced<List<UserDeclaration>>> acl,
         Optional<Sourced<Exporter>> exporter,
-        Optional<Sourced<List<Sidecar>>> sidecars) {
+        Optional<Sourced<List<Sidecar>>> sidecars,
+        Optional<Sourced<AllowedOverrides>> allowed) {
+
+    /** Stands for the ValkeyCluster in {@link Sourced#config}. No ValkeyConfig can have this name. */
+    private static final String CLUSTER = "";
 
     ConfigChain {
         names = List.copyOf(names);
@@ -46,7 +56,7 @@ record ConfigChain(
 
         /** Names the ValkeyConfig for messages. */
         String where() {
-            return "ValkeyConfig '" + config + "'";
+            return config.equals(CLUSTER) ? "the ValkeyCluster" : "ValkeyConfig '" + config + "'";
         }
     }
 
@@ -55,6 +65,13 @@ record ConfigChain(
      * is missing, unreadable or part of a loop.
      */
     static Optional<ConfigChain> follow(String configRef, Catalog catalog, Problems problems) {
+        if (configRef.isEmpty()) {
+            problems.add(DefaultConfig.newest(catalog)
+                    .map(name -> "spec.configRef is not set, and the operator could not note the default ValkeyConfig '"
+                            + name + "' in an annotation of this ValkeyCluster; set spec.configRef")
+                    .orElse(DefaultConfig.MISSING));
+            return Optional.empty();
+        }
         LinkedHashMap<String, Catalog.Config> chain = new LinkedHashMap<>();
         Optional<String> next = Optional.of(configRef);
         String referrer = "spec.configRef";
@@ -91,27 +108,62 @@ record ConfigChain(
 
     private static ConfigChain merge(LinkedHashMap<String, Catalog.Config> chain, Problems problems) {
         TreeMap<String, Sourced<String>> directives = new TreeMap<>();
-        chain.reversed().forEach((name, config) -> directives.putAll(ownDirectives(name, config, problems)));
+        chain.reversed()
+                .forEach((name, config) -> directives.putAll(ownDirectives(name, config.directives(), problems)));
         return new ConfigChain(
                 List.copyOf(chain.keySet()),
                 nearest(chain, Catalog.Config::imageRef),
                 nearest(chain, Catalog.Config::cpu),
                 nearest(chain, Catalog.Config::memory),
+                nearest(chain, config -> config.details().cpuLimit()).map(Sourced::value),
                 directives,
                 nearest(chain, Catalog.Config::acl),
                 nearest(chain, Catalog.Config::exporter),
-                nearest(chain, config -> config.details().sidecars()));
+                nearest(chain, config -> config.details().sidecars()),
+                nearest(chain, config -> config.details().overrides()));
+    }
+
+    /**
+     * Returns the chain with a cluster's own values, which are nearer than those of any ValkeyConfig. Reports those that are not allowed.
+     *
+     * @param reachesServers false for a directive that is ignored or refused anyway, so that no administrator is asked to allow it
+     */
+    ConfigChain with(Overrides own, Predicate<String> reachesServers, Problems problems) {
+        if (own.equals(Overrides.NONE)) {
+            return this;
+        }
+        SortedMap<String, Sourced<String>> ownDirectives = ownDirectives(CLUSTER, own.directives(), problems);
+        Sourced<AllowedOverrides> limits = allowed.orElse(new Sourced<>(AllowedOverrides.NONE, names.getFirst()));
+        limits.value()
+                .check(
+                        own,
+                        ownDirectives.keySet().stream().filter(reachesServers).toList(),
+                        limits.where(),
+                        problems);
+        SortedMap<String, Sourced<String>> merged = new TreeMap<>(directives);
+        merged.putAll(ownDirectives);
+        return new ConfigChain(
+                names,
+                imageRef,
+                own.cpu().map(value -> new Sourced<>(value, CLUSTER)).or(() -> cpu),
+                own.memory().map(value -> new Sourced<>(value, CLUSTER)).or(() -> memory),
+                own.cpuLimit().or(() -> cpuLimit),
+                merged,
+                acl,
+                exporter,
+                sidecars,
+                allowed);
     }
 
     private static SortedMap<String, Sourced<String>> ownDirectives(
-            String name, Catalog.Config config, Problems problems) {
+            String name, Map<String, String> written, Problems problems) {
         TreeMap<String, Sourced<String>> own = new TreeMap<>();
-        config.directives().forEach((directive, value) -> {
+        written.forEach((directive, value) -> {
             String known = Directive.nameOf(directive);
             String text = value.length() > SpecResolver.LONGEST_VALUE ? value : Spelling.forFile(known, value);
             Sourced<String> twin = own.put(known, new Sourced<>(text, name));
             if (twin != null && !twin.value().equals(text)) {
-                problems.add("valkey of ValkeyConfig '" + name + "' sets '" + known
+                problems.add("valkey of " + twin.where() + " sets '" + known
                         + "' twice, under different names or spellings; remove one");
             }
         });

@@ -1,71 +1,127 @@
 package com.gomomento.valkey.operator.core.declare;
 
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Sidecar;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Further fields of a ValkeyConfig. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class ConfigDetails {
 
     /** All fields have their defaults. */
-    public static final ConfigDetails NONE = new ConfigDetails(RolloutLimits.NONE, 0, Optional.empty());
+    public static final ConfigDetails NONE = new ConfigDetails(new Values());
 
-    private final RolloutLimits rollout;
-    private final long generation;
-    private final Optional<List<Sidecar>> sidecars;
+    private final Values values;
 
-    private ConfigDetails(RolloutLimits rollout, long generation, Optional<List<Sidecar>> sidecars) {
-        this.rollout = rollout;
-        this.generation = generation;
-        this.sidecars = sidecars;
+    private ConfigDetails(Values values) {
+        this.values = values;
+    }
+
+    /** Only {@link #with} changes an instance, and only before anybody else can see it. */
+    private static final class Values {
+        RolloutLimits rollout = RolloutLimits.NONE;
+        long generation = 0;
+        Optional<List<Sidecar>> sidecars = Optional.empty();
+        Optional<CpuLimit> cpuLimit = Optional.empty();
+        Optional<AllowedOverrides> overrides = Optional.empty();
+        Optional<Instant> defaultSince = Optional.empty();
+
+        Values copy() {
+            Values copy = new Values();
+            copy.rollout = rollout;
+            copy.generation = generation;
+            copy.sidecars = sidecars;
+            copy.cpuLimit = cpuLimit;
+            copy.overrides = overrides;
+            copy.defaultSince = defaultSince;
+            return copy;
+        }
+
+        List<Object> all() {
+            return List.of(rollout, generation, sidecars, cpuLimit, overrides, defaultSince);
+        }
+    }
+
+    private ConfigDetails with(Consumer<Values> change) {
+        Values copy = values.copy();
+        change.accept(copy);
+        return new ConfigDetails(copy);
     }
 
     /** Returns {@code spec.rollout}. */
     public RolloutLimits rollout() {
-        return rollout;
+        return values.rollout;
     }
 
-    /** Returns a copy with another {@link #rollout}. */
+    /** Returns a copy with another value of {@link #rollout}. */
     public ConfigDetails withRollout(RolloutLimits other) {
-        return new ConfigDetails(other, generation, sidecars);
+        return with(copy -> copy.rollout = other);
     }
 
     /** Returns {@code metadata.generation}; 0 if it is not known. */
     public long generation() {
-        return generation;
+        return values.generation;
     }
 
-    /** Returns a copy with another {@link #generation}. */
+    /** Returns a copy with another value of {@link #generation}. */
     public ConfigDetails withGeneration(long other) {
-        return new ConfigDetails(rollout, other, sidecars);
+        return with(copy -> copy.generation = other);
     }
 
     /** Returns {@code spec.sidecars}. If it is absent, the sidecars of the base apply. */
     public Optional<List<Sidecar>> sidecars() {
-        return sidecars;
+        return values.sidecars;
     }
 
-    /** Returns a copy with other {@link #sidecars}. */
-    public ConfigDetails withSidecars(Optional<List<Sidecar>> others) {
-        return new ConfigDetails(rollout, generation, others.map(List::copyOf));
+    /** Returns a copy with another value of {@link #sidecars}. */
+    public ConfigDetails withSidecars(Optional<List<Sidecar>> other) {
+        return with(copy -> copy.sidecars = other.map(List::copyOf));
+    }
+
+    /** Returns {@code spec.resources.cpuLimit}. If it is absent, that of the base applies. */
+    public Optional<CpuLimit> cpuLimit() {
+        return values.cpuLimit;
+    }
+
+    /** Returns a copy with another value of {@link #cpuLimit}. */
+    public ConfigDetails withCpuLimit(Optional<CpuLimit> other) {
+        return with(copy -> copy.cpuLimit = other);
+    }
+
+    /** Returns {@code spec.overrides}. If it is absent, that of the base applies. */
+    public Optional<AllowedOverrides> overrides() {
+        return values.overrides;
+    }
+
+    /** Returns a copy with another value of {@link #overrides}. */
+    public ConfigDetails withOverrides(Optional<AllowedOverrides> other) {
+        return with(copy -> copy.overrides = other);
+    }
+
+    /** Returns when the ValkeyConfig was created, if it has the annotation {@link DefaultConfig#MARK}. */
+    public Optional<Instant> defaultSince() {
+        return values.defaultSince;
+    }
+
+    /** Returns a copy with another value of {@link #defaultSince}. */
+    public ConfigDetails withDefaultSince(Optional<Instant> other) {
+        return with(copy -> copy.defaultSince = other);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ConfigDetails that
-                && rollout.equals(that.rollout)
-                && generation == that.generation
-                && sidecars.equals(that.sidecars);
+        return other instanceof ConfigDetails that && values.all().equals(that.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(rollout, generation, sidecars);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return "ConfigDetails[rollout=" + rollout + ", generation=" + generation + ", sidecars=" + sidecars + "]";
+        return "ConfigDetails" + values.all();
     }
 }

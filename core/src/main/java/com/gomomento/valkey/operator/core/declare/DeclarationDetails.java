@@ -5,196 +5,233 @@ import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import com.gomomento.valkey.operator.core.backup.MoverResources;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.FailoverPolicy;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Reach;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.volume.Storage;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Further fields of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class DeclarationDetails {
 
     /** All fields have their defaults. */
-    public static final DeclarationDetails NONE = new DeclarationDetails(
-            Reach.DEFAULT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Conventions.NONE,
-            MoverResources.NONE,
-            Map.of(),
-            FailoverPolicy.DEFAULT);
+    public static final DeclarationDetails NONE = new DeclarationDetails(new Values());
 
-    private final Reach reach;
-    private final Optional<BackupSpec> backup;
-    private final Optional<Bootstrap> bootstrap;
-    private final Optional<Storage> storage;
-    private final Optional<CaSource> caSource;
-    private final Conventions conventions;
-    private final MoverResources moverResources;
-    private final Map<String, String> moverAnnotations;
-    private final FailoverPolicy failover;
+    private final Values values;
 
-    private DeclarationDetails(
-            Reach reach,
-            Optional<BackupSpec> backup,
-            Optional<Bootstrap> bootstrap,
-            Optional<Storage> storage,
-            Optional<CaSource> caSource,
-            Conventions conventions,
-            MoverResources moverResources,
-            Map<String, String> moverAnnotations,
-            FailoverPolicy failover) {
-        this.failover = failover;
-        this.moverResources = moverResources;
-        this.moverAnnotations = moverAnnotations;
-        this.conventions = conventions;
-        this.reach = reach;
-        this.backup = backup;
-        this.bootstrap = bootstrap;
-        this.storage = storage;
-        this.caSource = caSource;
+    private DeclarationDetails(Values values) {
+        this.values = values;
+    }
+
+    /** Only {@link #with} changes an instance, and only before anybody else can see it. */
+    private static final class Values {
+        Reach reach = Reach.DEFAULT;
+        Optional<BackupSpec> backup = Optional.empty();
+        Optional<Bootstrap> bootstrap = Optional.empty();
+        Optional<Storage> storage = Optional.empty();
+        Optional<CaSource> caSource = Optional.empty();
+        Conventions conventions = Conventions.NONE;
+        MoverResources moverResources = MoverResources.NONE;
+        Map<String, String> moverAnnotations = Map.of();
+        Overrides overrides = Overrides.NONE;
+        Optional<Password> password = Optional.empty();
+        Optional<PodIds> podIds = Optional.empty();
+        boolean managedBudget = true;
+        FailoverPolicy failover = FailoverPolicy.DEFAULT;
+
+        Values copy() {
+            Values copy = new Values();
+            copy.reach = reach;
+            copy.backup = backup;
+            copy.bootstrap = bootstrap;
+            copy.storage = storage;
+            copy.caSource = caSource;
+            copy.conventions = conventions;
+            copy.moverResources = moverResources;
+            copy.moverAnnotations = moverAnnotations;
+            copy.overrides = overrides;
+            copy.password = password;
+            copy.podIds = podIds;
+            copy.managedBudget = managedBudget;
+            copy.failover = failover;
+            return copy;
+        }
+
+        List<Object> all() {
+            return List.of(
+                    reach,
+                    backup,
+                    bootstrap,
+                    storage,
+                    caSource,
+                    conventions,
+                    moverResources,
+                    moverAnnotations,
+                    overrides,
+                    password,
+                    podIds,
+                    managedBudget,
+                    failover);
+        }
+    }
+
+    private DeclarationDetails with(Consumer<Values> change) {
+        Values copy = values.copy();
+        change.accept(copy);
+        return new DeclarationDetails(copy);
     }
 
     /** Returns {@code spec.mode}, {@code spec.service} and {@code spec.external}. */
     public Reach reach() {
-        return reach;
+        return values.reach;
     }
 
-    /** Returns a copy with another {@link #reach}. */
+    /** Returns a copy with another value of {@link #reach}. */
     public DeclarationDetails withReach(Reach other) {
-        return new DeclarationDetails(
-                other, backup, bootstrap, storage, caSource, conventions, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.reach = other);
     }
 
     /** Returns {@code spec.backup}. */
     public Optional<BackupSpec> backup() {
-        return backup;
+        return values.backup;
     }
 
-    /** Returns a copy with another {@link #backup}. */
+    /** Returns a copy with another value of {@link #backup}. */
     public DeclarationDetails withBackup(Optional<BackupSpec> other) {
-        return new DeclarationDetails(
-                reach, other, bootstrap, storage, caSource, conventions, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.backup = other);
     }
 
     /** Returns {@code spec.bootstrap}. */
     public Optional<Bootstrap> bootstrap() {
-        return bootstrap;
+        return values.bootstrap;
     }
 
-    /** Returns a copy with another {@link #bootstrap}. */
+    /** Returns a copy with another value of {@link #bootstrap}. */
     public DeclarationDetails withBootstrap(Optional<Bootstrap> other) {
-        return new DeclarationDetails(
-                reach, backup, other, storage, caSource, conventions, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.bootstrap = other);
     }
 
     /** Returns {@code spec.storage}. */
     public Optional<Storage> storage() {
-        return storage;
+        return values.storage;
     }
 
-    /** Returns a copy with another {@link #storage}. */
+    /** Returns a copy with another value of {@link #storage}. */
     public DeclarationDetails withStorage(Optional<Storage> other) {
-        return new DeclarationDetails(
-                reach, backup, bootstrap, other, caSource, conventions, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.storage = other);
     }
 
     /** Returns {@code spec.tls.caSecretRef} or {@code spec.tls.caConfigMapRef}. */
     public Optional<CaSource> caSource() {
-        return caSource;
+        return values.caSource;
     }
 
-    /** Returns a copy with another {@link #caSource}. */
+    /** Returns a copy with another value of {@link #caSource}. */
     public DeclarationDetails withCaSource(Optional<CaSource> other) {
-        return new DeclarationDetails(
-                reach, backup, bootstrap, storage, other, conventions, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.caSource = other);
     }
 
     /** Returns {@code spec.commonLabels}, {@code spec.commonAnnotations} and {@code spec.serviceAccountName}. */
     public Conventions conventions() {
-        return conventions;
+        return values.conventions;
     }
 
-    /** Returns a copy with another {@link #conventions}. */
+    /** Returns a copy with another value of {@link #conventions}. */
     public DeclarationDetails withConventions(Conventions other) {
-        return new DeclarationDetails(
-                reach, backup, bootstrap, storage, caSource, other, moverResources, moverAnnotations, failover);
+        return with(copy -> copy.conventions = other);
     }
 
     /** Returns {@code spec.mover.resources}. */
     public MoverResources moverResources() {
-        return moverResources;
+        return values.moverResources;
     }
 
-    /** Returns a copy with other {@link #moverResources}. */
+    /** Returns a copy with another value of {@link #moverResources}. */
     public DeclarationDetails withMoverResources(MoverResources other) {
-        return new DeclarationDetails(
-                reach, backup, bootstrap, storage, caSource, conventions, other, moverAnnotations, failover);
+        return with(copy -> copy.moverResources = other);
     }
 
     /** Returns {@code spec.mover.podAnnotations}. */
     public Map<String, String> moverAnnotations() {
-        return moverAnnotations;
+        return values.moverAnnotations;
     }
 
-    /** Returns a copy with other {@link #moverAnnotations}. */
+    /** Returns a copy with another value of {@link #moverAnnotations}. */
     public DeclarationDetails withMoverAnnotations(Map<String, String> other) {
-        return new DeclarationDetails(
-                reach,
-                backup,
-                bootstrap,
-                storage,
-                caSource,
-                conventions,
-                moverResources,
-                Check.sortedCopy(new TreeMap<>(other)),
-                failover);
+        return with(copy -> copy.moverAnnotations = Check.sortedCopy(new TreeMap<>(other)));
+    }
+
+    /** Returns {@code spec.resources} and {@code spec.valkey}. */
+    public Overrides overrides() {
+        return values.overrides;
+    }
+
+    /** Returns a copy with another value of {@link #overrides}. */
+    public DeclarationDetails withOverrides(Overrides other) {
+        return with(copy -> copy.overrides = other);
+    }
+
+    /** Returns {@code spec.password}. */
+    public Optional<Password> password() {
+        return values.password;
+    }
+
+    /** Returns a copy with another value of {@link #password}. */
+    public DeclarationDetails withPassword(Optional<Password> other) {
+        return with(copy -> copy.password = other);
+    }
+
+    /** Returns {@code spec.securityContext}. */
+    public Optional<PodIds> podIds() {
+        return values.podIds;
+    }
+
+    /** Returns a copy with another value of {@link #podIds}. */
+    public DeclarationDetails withPodIds(Optional<PodIds> other) {
+        return with(copy -> copy.podIds = other);
+    }
+
+    /** Returns false if {@code spec.disruptionBudget} is {@code None}. */
+    public boolean managedBudget() {
+        return values.managedBudget;
+    }
+
+    /** Returns a copy with another value of {@link #managedBudget}. */
+    public DeclarationDetails withManagedBudget(boolean other) {
+        return with(copy -> copy.managedBudget = other);
     }
 
     /** Returns {@code spec.failover} as it is written. */
     public FailoverPolicy failover() {
-        return failover;
+        return values.failover;
+    }
+
+    /** Returns a copy with another value of {@link #failover}. */
+    public DeclarationDetails withFailover(FailoverPolicy other) {
+        return with(copy -> copy.failover = other);
     }
 
     /** Returns {@code spec.failover} with the default that {@code spec.storage} implies. The operator acts on this policy. */
     public FailoverPolicy effectiveFailover() {
-        return storage.isPresent() ? failover.forVolumes() : failover;
-    }
-
-    /** Returns a copy with another {@link #failover}. */
-    public DeclarationDetails withFailover(FailoverPolicy other) {
-        return new DeclarationDetails(
-                reach, backup, bootstrap, storage, caSource, conventions, moverResources, moverAnnotations, other);
+        return storage().isPresent() ? failover().forVolumes() : failover();
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof DeclarationDetails that
-                && reach.equals(that.reach)
-                && backup.equals(that.backup)
-                && conventions.equals(that.conventions)
-                && bootstrap.equals(that.bootstrap)
-                && moverResources.equals(that.moverResources)
-                && moverAnnotations.equals(that.moverAnnotations)
-                && failover.equals(that.failover)
-                && storage.equals(that.storage)
-                && caSource.equals(that.caSource);
+        return other instanceof DeclarationDetails that && values.all().equals(that.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(
-                reach, backup, bootstrap, storage, caSource, conventions, moverResources, moverAnnotations, failover);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return "DeclarationDetails[reach=" + reach + ", backup=" + backup + ", bootstrap=" + bootstrap + ", storage="
-                + storage + ", caSource=" + caSource + ", conventions=" + conventions + ", moverResources="
-                + moverResources + ", moverAnnotations=" + moverAnnotations + ", failover=" + failover + "]";
+        return "DeclarationDetails" + values.all();
     }
 }

@@ -51,9 +51,10 @@ public final class DeclaredUsers {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the users of {@code spec.acl}, followed by those of the ValkeyConfig. */
+    /** Returns the users of {@code spec.acl} and {@code spec.password}, followed by those of the ValkeyConfig. */
     static List<UserDeclaration> of(ClusterDeclaration cluster, Catalog catalog) {
         List<UserDeclaration> users = new ArrayList<>(cluster.acl());
+        cluster.details().password().ifPresent(password -> users.add(password.user(cluster.key())));
         ConfigChain.follow(cluster.configRef(), catalog, new Problems())
                 .flatMap(ConfigChain::acl)
                 .ifPresent(shared -> users.addAll(shared.value()));

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.declare;
 
 import com.gomomento.valkey.operator.core.declare.ConfigChain.Sourced;
 import com.gomomento.valkey.operator.core.model.Check;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Sidecar;
@@ -25,6 +26,7 @@ import java.util.function.BiFunction;
  * @param exporter runs beside each server
  * @param sources a digest of what each object has contributed, by kind and name, such as {@code ValkeyImage/valkey-9-1}
  * @param sidecars further containers beside each server
+ * @param cpuLimit whether {@code cpu} is also a limit
  */
 public record SharedConfig(
         String name,
@@ -35,7 +37,8 @@ public record SharedConfig(
         SortedMap<String, String> directives,
         Optional<Exporter> exporter,
         SortedMap<String, String> sources,
-        List<Sidecar> sidecars) {
+        List<Sidecar> sidecars,
+        Optional<CpuLimit> cpuLimit) {
 
     /** The size limit, in characters. The status of each cluster has a copy, and must stay readable. */
     private static final int LONGEST = 64 << 10;
@@ -48,6 +51,20 @@ public record SharedConfig(
         directives = Check.sortedCopy(directives);
         sources = Check.sortedCopy(sources);
         sidecars = List.copyOf(sidecars);
+    }
+
+    /** Creates a configuration whose CPU is a request and a limit. */
+    public SharedConfig(
+            String name,
+            String imageRef,
+            Catalog.Image image,
+            Optional<String> cpu,
+            Optional<String> memory,
+            SortedMap<String, String> directives,
+            Optional<Exporter> exporter,
+            SortedMap<String, String> sources,
+            List<Sidecar> sidecars) {
+        this(name, imageRef, image, cpu, memory, directives, exporter, sources, sidecars, Optional.empty());
     }
 
     /** Creates a configuration without sidecars. */
@@ -99,7 +116,8 @@ public record SharedConfig(
                         directives,
                         chain.exporter().map(Sourced::value),
                         digests,
-                        chain.sidecars().map(Sourced::value).orElse(List.of())));
+                        chain.sidecars().map(Sourced::value).orElse(List.of()),
+                        chain.cpuLimit()));
     }
 
     private static Optional<SortedMap<String, String>> sources(
@@ -124,7 +142,8 @@ public record SharedConfig(
                         config.memory(),
                         config.directives(),
                         config.exporter())
-                + config.details().sidecars().map(List::toString).orElse("");
+                + config.details().sidecars().map(List::toString).orElse("")
+                + config.details().cpuLimit().map(CpuLimit::word).orElse("");
     }
 
     /** Returns the {@link #sources} that were edited since {@code earlier}. An object that is new among them came by the edit of another. */
@@ -155,7 +174,9 @@ public record SharedConfig(
                             config.acl(),
                             own.flatMap(SharedConfig::exporter),
                             config.restrictions(),
-                            config.details().withSidecars(own.map(SharedConfig::sidecars)))));
+                            config.details()
+                                    .withSidecars(own.map(SharedConfig::sidecars))
+                                    .withCpuLimit(own.flatMap(SharedConfig::cpuLimit)))));
         }
         SortedMap<String, Catalog.Entry<Catalog.Image>> images = new TreeMap<>();
         images.put(imageRef, new Catalog.Usable<>(image));

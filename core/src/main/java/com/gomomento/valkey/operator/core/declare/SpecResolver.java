@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.directive.Spelling;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
 import com.gomomento.valkey.operator.core.model.PodOptions;
@@ -48,6 +49,7 @@ public final class SpecResolver {
     private static final Pattern CLUSTER_NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
     private static final Pattern DIRECTIVE = Pattern.compile("[a-z0-9._-]{1,128}");
 
+    private static final String OPTIONS = RESERVED_PREFIX + "options";
     private static final int MOST_ANNOTATIONS = 256 << 10;
 
     /** In characters. */
@@ -90,7 +92,8 @@ public final class SpecResolver {
                     + " Secrets; keep several passwords in one Secret");
         }
         checkCluster();
-        Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems);
+        Optional<ConfigChain> chain = ConfigChain.follow(declaration.configRef(), catalog, problems)
+                .map(shared -> shared.with(declaration.details().overrides(), this::reachesServers, problems));
         Optional<ServerSpec> server = chain.flatMap(this::server);
         if (declaration.tls().certificateUsers()
                 && server.isPresent()
@@ -101,6 +104,7 @@ public final class SpecResolver {
         AccessRules users = new AccessRules(catalog, problems);
         chain.flatMap(ConfigChain::acl).ifPresent(shared -> users.add("acl of " + shared.where(), shared.value()));
         users.add("spec.acl", declaration.acl());
+        declaration.details().password().ifPresent(password -> users.add(password, declaration.key()));
         // Without its ValkeyConfig, nobody knows whether the cluster has users.
         ReachCheck.check(declaration, server, chain.map(_ -> users.resolved()), problems);
         if (!problems.isEmpty() || server.isEmpty()) {
@@ -140,13 +144,20 @@ public final class SpecResolver {
         PodOptions options = declaration.podOptions();
         if (!options.equals(PodOptions.NONE)) {
             annotations.put(
-                    RESERVED_PREFIX + "options",
+                    OPTIONS,
                     Fingerprint.of(
                                     options.labels().toString(),
                                     options.priorityClassName().orElse(""),
                                     options.imagePullSecrets().toString())
                             .hex());
         }
+        declaration
+                .details()
+                .podIds()
+                .ifPresent(ids -> annotations.merge(
+                        OPTIONS,
+                        Fingerprint.of(ids.text()).hex(),
+                        (others, own) -> Fingerprint.of(others, own).hex()));
         return annotations;
     }
 
@@ -164,6 +175,7 @@ public final class SpecResolver {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
         }
         declaration.details().conventions().faults().forEach(problems::add);
+        declaration.details().podIds().ifPresent(ids -> ids.faults().forEach(problems::add));
         long annotated = declaration.podAnnotations().entrySet().stream()
                 .mapToLong(entry ->
                         (long) entry.getKey().length() + entry.getValue().length())
@@ -271,7 +283,8 @@ public final class SpecResolver {
                 .map(bytes -> new Resources(
                         chain.cpu().map(Sourced::value).orElse(Resources.NONE),
                         chain.memory().map(Sourced::value).orElse(Resources.NONE),
-                        bytes));
+                        bytes))
+                .map(given -> chain.cpuLimit().equals(Optional.of(CpuLimit.NONE)) ? given.withoutCpuLimit() : given);
     }
 
     private boolean isCpu(String field, Sourced<String> cpu) {
@@ -328,6 +341,10 @@ public final class SpecResolver {
         return Check.sortedCopy(usable);
     }
 
+    private boolean reachesServers(String directive) {
+        return DIRECTIVE.matcher(directive).matches() && !OwnedDirectives.owns(directive) && !isIgnored(directive);
+    }
+
     /** A ValkeyConfig may be shared by clusters with and without volumes, so what {@code spec.storage} decides is not refused. */
     private boolean isIgnored(String directive) {
         return OwnedDirectives.IGNORED.contains(directive)
@@ -340,13 +357,16 @@ public final class SpecResolver {
             return;
         }
         long bytes = MemorySize.parseBytes(maxmemory.value()).orElse(-1L);
-        if (bytes < 1 || bytes > resources.memoryBytes()) {
+        if (bytes == 0) {
+            problems.add("maxmemory of " + maxmemory.where()
+                    + " is 0, which means no limit, so the kernel would end a full server; remove maxmemory, and the operator sets it to "
+                    + Resources.DATA_PERCENT + " % of resources.memory");
+        } else if (bytes < 1 || bytes > resources.memoryBytes()) {
             problems.add("maxmemory of " + maxmemory.where() + " is '" + Spelling.forCommand(maxmemory.value())
                     + "', allowed is 1 byte to resources.memory (" + resources.memory() + " = "
                     + resources.memoryBytes()
                     + " bytes); the largest safe value is "
-                    + MemorySize.inMegabytes(MemoryBudget.safeMaxmemory(resources.memoryBytes()))
-                    + ", and 0 would mean no limit");
+                    + MemorySize.inMegabytes(MemoryBudget.safeMaxmemory(resources.memoryBytes())));
         }
     }
 }

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param createdAt of the ValkeyCluster
  * @param autoscaling {@code spec.autoscaling}
  * @param config its own ConfigMap with {@code valkey.conf}
- * @param marked its own objects. Those with {@link Marks#NONE} may be left out while it has no common labels or annotations.
+ * @param marked its own objects. Those with {@link Marks#NONE} may be left out while it has no common labels or annotations,
+ *     except for a PodDisruptionBudget that the spec does not ask for.
  * @param blank true while the cluster has neither that ConfigMap nor a {@link ClusterNote} of its own. Then {@code leftovers} must be
  *     complete and read from the API server, not from a cache, and the rest of the cluster's view must be no older.
  */

@@ -165,6 +165,11 @@ public record KubernetesView(
         return with(pods, surroundings, details.withObjects(Optional.of(objects)));
     }
 
+    /** Returns a copy with other further objects. */
+    public KubernetesView withDetails(ViewDetails other) {
+        return with(pods, surroundings, other);
+    }
+
     /** Returns the cluster's volumes; none if the adapter can't list them. */
     public VolumeView volumes() {
         return details.volumes().orElse(VolumeView.NONE);

@@ -30,7 +30,7 @@ public sealed interface ObjectAction extends Action {
         }
     }
 
-    /** Delete a leftover. A pod gets its usual time to end. */
+    /** Delete a leftover, or a PodDisruptionBudget that the spec no longer asks for. A pod gets its usual time to end. */
     record Delete(ObjectRef object) implements ObjectAction {
         @Override
         public String key() {

@@ -275,7 +275,7 @@ public final class ServerConfig {
     /** Returns CPU and memory as the user wrote them, and the memory in bytes, as a pod notes them. */
     public static String resources(ClusterSpec spec) {
         Resources resources = spec.server().resources();
-        return resources.cpu() + " " + resources.memory() + " " + resources.memoryBytes();
+        return resources.cpuNote() + " " + resources.memory() + " " + resources.memoryBytes();
     }
 
     /** Returns the limits that Kubernetes makes of these quantities. It rounds fractions up. */
@@ -302,7 +302,7 @@ public final class ServerConfig {
         return Optional.ofNullable(pod.annotations().get(Markers.RESOURCES))
                 .map(text -> text.split(" ", -1))
                 .filter(parts -> parts.length == 3 && Check.isDigits(parts[2], 18))
-                .map(parts -> new Resources(parts[0], parts[1], Long.parseLong(parts[2]), dataPercent(pod)));
+                .map(parts -> Resources.noted(parts[0], parts[1], Long.parseLong(parts[2]), dataPercent(pod)));
     }
 
     private static int dataPercent(PodView pod) {

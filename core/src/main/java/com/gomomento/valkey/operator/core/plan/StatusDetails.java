@@ -6,137 +6,149 @@ import com.gomomento.valkey.operator.core.backup.Fill;
 import com.gomomento.valkey.operator.core.backup.RestoreRequest;
 import com.gomomento.valkey.operator.core.declare.AppliedConfig;
 import com.gomomento.valkey.operator.core.declare.StoredSpec;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The optional parts of the status of a ValkeyCluster. Begin with {@link #NONE}, and add what is known. Immutable. */
 public final class StatusDetails {
+
     /** Has none of the parts. */
-    public static final StatusDetails NONE = new StatusDetails(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    public static final StatusDetails NONE = new StatusDetails(new Values());
 
-    private final Optional<ExternalAddress> external;
-    private final Optional<BackupSummary> backup;
-    private final Optional<Fill> fill;
-    private final Optional<Validity> certificate;
-    private final Optional<AppliedConfig> config;
-    private final Optional<StoredSpec> specInForce;
-    private final Optional<RestoreRequest> restoreRequest;
+    private final Values values;
 
-    private StatusDetails(
-            Optional<ExternalAddress> external,
-            Optional<BackupSummary> backup,
-            Optional<Fill> fill,
-            Optional<Validity> certificate,
-            Optional<AppliedConfig> config,
-            Optional<StoredSpec> specInForce,
-            Optional<RestoreRequest> restoreRequest) {
-        this.external = external;
-        this.backup = backup;
-        this.fill = fill;
-        this.certificate = certificate;
-        this.config = config;
-        this.specInForce = specInForce;
-        this.restoreRequest = restoreRequest;
+    private StatusDetails(Values values) {
+        this.values = values;
+    }
+
+    /** Only {@link #with} changes an instance, and only before anybody else can see it. */
+    private static final class Values {
+        Optional<ExternalAddress> external = Optional.empty();
+        Optional<BackupSummary> backup = Optional.empty();
+        Optional<Fill> fill = Optional.empty();
+        Optional<Validity> certificate = Optional.empty();
+        Optional<AppliedConfig> config = Optional.empty();
+        Optional<StoredSpec> specInForce = Optional.empty();
+        Optional<RestoreRequest> restoreRequest = Optional.empty();
+        Optional<String> binding = Optional.empty();
+
+        Values copy() {
+            Values copy = new Values();
+            copy.external = external;
+            copy.backup = backup;
+            copy.fill = fill;
+            copy.certificate = certificate;
+            copy.config = config;
+            copy.specInForce = specInForce;
+            copy.restoreRequest = restoreRequest;
+            copy.binding = binding;
+            return copy;
+        }
+
+        List<Object> all() {
+            return List.of(external, backup, fill, certificate, config, specInForce, restoreRequest, binding);
+        }
+    }
+
+    private StatusDetails with(Consumer<Values> change) {
+        Values copy = values.copy();
+        change.accept(copy);
+        return new StatusDetails(copy);
     }
 
     /** Returns {@code status.external}; empty while no Service can be reached from outside of Kubernetes. */
     public Optional<ExternalAddress> external() {
-        return external;
+        return values.external;
     }
 
-    /** Returns a copy with another {@link #external}. */
+    /** Returns a copy with another value of {@link #external}. */
     public StatusDetails withExternal(Optional<ExternalAddress> other) {
-        return new StatusDetails(other, backup, fill, certificate, config, specInForce, restoreRequest);
+        return with(copy -> copy.external = other);
     }
 
     /** Returns {@code status.backup}; empty if the cluster has nothing to do with backups. */
     public Optional<BackupSummary> backup() {
-        return backup;
+        return values.backup;
     }
 
-    /** Returns a copy with another {@link #backup}. */
+    /** Returns a copy with another value of {@link #backup}. */
     public StatusDetails withBackup(Optional<BackupSummary> other) {
-        return new StatusDetails(external, other, fill, certificate, config, specInForce, restoreRequest);
+        return with(copy -> copy.backup = other);
     }
 
     /** Returns the last restore or import; empty if there was none. */
     public Optional<Fill> fill() {
-        return fill;
+        return values.fill;
     }
 
-    /** Returns a copy with another {@link #fill}. */
+    /** Returns a copy with another value of {@link #fill}. */
     public StatusDetails withFill(Optional<Fill> other) {
-        return new StatusDetails(external, backup, other, certificate, config, specInForce, restoreRequest);
+        return with(copy -> copy.fill = other);
     }
 
     /** Returns {@code status.certificate}: of the certificates in use and their CAs, the one that expires first. */
     public Optional<Validity> certificate() {
-        return certificate;
+        return values.certificate;
     }
 
-    /** Returns a copy with another {@link #certificate}. */
+    /** Returns a copy with another value of {@link #certificate}. */
     public StatusDetails withCertificate(Optional<Validity> other) {
-        return new StatusDetails(external, backup, fill, other, config, specInForce, restoreRequest);
+        return with(copy -> copy.certificate = other);
     }
 
     /** Returns {@code status.config}; empty if the cluster takes part in no rollouts. */
     public Optional<AppliedConfig> config() {
-        return config;
+        return values.config;
     }
 
-    /** Returns a copy with another {@link #config}. */
+    /** Returns a copy with another value of {@link #config}. */
     public StatusDetails withConfig(Optional<AppliedConfig> other) {
-        return new StatusDetails(external, backup, fill, certificate, other, specInForce, restoreRequest);
+        return with(copy -> copy.config = other);
     }
 
     /** Returns {@code status.specInForce}; empty until the cluster has had a valid spec under an operator that stores it. */
     public Optional<StoredSpec> specInForce() {
-        return specInForce;
+        return values.specInForce;
     }
 
-    /** Returns a copy with another {@link #specInForce}. */
+    /** Returns a copy with another value of {@link #specInForce}. */
     public StatusDetails withSpecInForce(Optional<StoredSpec> other) {
-        return new StatusDetails(external, backup, fill, certificate, config, other, restoreRequest);
+        return with(copy -> copy.specInForce = other);
     }
 
     /** Returns {@code status.restoreRequest}; empty if no restore into the running cluster was ever asked for. */
     public Optional<RestoreRequest> restoreRequest() {
-        return restoreRequest;
+        return values.restoreRequest;
     }
 
-    /** Returns a copy with another {@link #restoreRequest}. */
+    /** Returns a copy with another value of {@link #restoreRequest}. */
     public StatusDetails withRestoreRequest(Optional<RestoreRequest> other) {
-        return new StatusDetails(external, backup, fill, certificate, config, specInForce, other);
+        return with(copy -> copy.restoreRequest = other);
+    }
+
+    /** Returns {@code status.binding.name}; empty while the cluster has no Secret for applications. */
+    public Optional<String> binding() {
+        return values.binding;
+    }
+
+    /** Returns a copy with another value of {@link #binding}. */
+    public StatusDetails withBinding(Optional<String> other) {
+        return with(copy -> copy.binding = other);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof StatusDetails that
-                && external.equals(that.external)
-                && backup.equals(that.backup)
-                && fill.equals(that.fill)
-                && certificate.equals(that.certificate)
-                && config.equals(that.config)
-                && specInForce.equals(that.specInForce)
-                && restoreRequest.equals(that.restoreRequest);
+        return other instanceof StatusDetails that && values.all().equals(that.values.all());
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(external, backup, fill, certificate, config, specInForce, restoreRequest);
+        return values.all().hashCode();
     }
 
     @Override
     public String toString() {
-        return "StatusDetails[external=" + external + ", backup=" + backup + ", fill=" + fill + ", certificate="
-                + certificate + ", config=" + config + ", specInForce=" + specInForce + ", restoreRequest="
-                + restoreRequest + "]";
+        return "StatusDetails" + values.all();
     }
 }

@@ -113,6 +113,11 @@ public interface KubernetesPort {
         return Optional.empty();
     }
 
+    /** Returns the means for {@code spec.password}. Without them, such a cluster is Invalid. */
+    default Optional<PasswordPort> passwords() {
+        return Optional.empty();
+    }
+
     /** Returns the means for rollouts. Without them, a change of a ValkeyConfig or ValkeyImage reaches all its clusters at once. */
     default Optional<RolloutPort> rollouts() {
         return Optional.empty();

@@ -21,6 +21,7 @@ import com.gomomento.valkey.operator.core.reconcile.rescue.Inquiries;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.DivergenceSurvey;
+import com.gomomento.valkey.operator.core.reconcile.step.FirstChoices;
 import com.gomomento.valkey.operator.core.reconcile.step.LeftoverStep;
 import com.gomomento.valkey.operator.core.reconcile.step.OpenConnections;
 import com.gomomento.valkey.operator.core.reconcile.step.PortNeeds;
@@ -65,21 +66,24 @@ record Phases(
         }
         // 2. Read.
         KubernetesPort.Snapshot read = kubernetes.observe(key);
-        if (!(read instanceof Present cluster)) {
+        if (!(read instanceof Present found)) {
             return endWithoutCluster(key, read, ledger, now);
         }
-        Optional<String> unsupported = PortNeeds.unmet(cluster, kubernetes, valkey);
+        Optional<String> unsupported = PortNeeds.unmet(found, kubernetes, valkey);
         if (unsupported.isPresent()) {
-            return halt(cluster.declaration(), cluster.published(), unsupported.get(), ledger, now);
+            return halt(found.declaration(), found.published(), unsupported.get(), ledger, now);
         }
         // 3. Take over what an earlier cluster has left. A plan would form an empty cluster beside its servers.
-        Optional<Duration> takingOver = LeftoverStep.run(kubernetes, cluster, journal, now);
+        Optional<Duration> takingOver = LeftoverStep.run(kubernetes, found, journal, now);
         if (takingOver.isPresent()) {
             return new Outcome(ledger, takingOver.get(), false);
         }
+        // Then choose what the spec leaves open. A plan would call the cluster Invalid.
+        FirstChoices.Result chosen = FirstChoices.run(
+                kubernetes, found, ledger.of(found.declaration().uid(), now), journal, now);
+        Present cluster = chosen.cluster();
         ClusterStep step = begun.filter(same -> same.cluster().equals(cluster))
-                .orElseGet(() -> new ClusterStep(
-                        this, cluster, ledger.of(cluster.declaration().uid(), now), now, clock));
+                .orElseGet(() -> new ClusterStep(this, cluster, chosen.ledger(), now, clock));
         // 4. Hand over. The kubelet is already ending the primary of a deleted pod.
         step.handOver(true);
         // 5. Observe.

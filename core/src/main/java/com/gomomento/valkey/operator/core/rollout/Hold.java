@@ -59,6 +59,7 @@ public final class Hold {
                 && !(from.image().reference().equals(to.image().reference())
                         && from.image().modules().equals(to.image().modules())
                         && from.cpu().equals(to.cpu())
+                        && from.cpuLimit().equals(to.cpuLimit())
                         && from.memory().equals(to.memory())
                         && from.exporter().equals(to.exporter())
                         && from.sidecars().equals(to.sidecars())

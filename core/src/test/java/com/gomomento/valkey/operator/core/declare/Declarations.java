@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** A valid declaration and a valid catalog. Tests change one part and check the result. */
 final class Declarations {
@@ -36,6 +37,7 @@ final class Declarations {
     SortedMap<String, String> nodeSelector = new TreeMap<>();
     List<Toleration> tolerations = List.of();
     SortedMap<String, String> podAnnotations = new TreeMap<>();
+    DeclarationDetails details = DeclarationDetails.NONE;
 
     Declarations() {
         image("valkey-9-1", "docker.io/valkey/valkey:9.1.2", "9.1.2");
@@ -59,6 +61,13 @@ final class Declarations {
     /** Replaces the only ValkeyConfig by one with these directives. */
     Declarations directives(Map<String, String> directives) {
         return config("production", "", "valkey-9-1", "500m", "1Gi", directives);
+    }
+
+    /** Changes the further fields of a ValkeyConfig. */
+    Declarations configDetails(String config, UnaryOperator<ConfigDetails> change) {
+        Config before = References.config(catalog(), config).orElseThrow();
+        configs.put(config, new Usable<>(before.withDetails(change.apply(before.details()))));
+        return this;
     }
 
     Declarations unreadableConfig(String config, String reason) {
@@ -93,6 +102,7 @@ final class Declarations {
                 .nodeSelector(nodeSelector)
                 .tolerations(tolerations)
                 .podAnnotations(podAnnotations)
+                .details(details)
                 .build()
                 .withReach(reach);
     }

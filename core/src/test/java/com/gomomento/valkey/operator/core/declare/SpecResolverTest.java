@@ -182,15 +182,14 @@ class SpecResolverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1025mb", "2gb", "1073741825", "0", "-1", "75%", "9999999999999999999gb", ""})
-    void refusesAMaxmemoryAboveTheMemoryOrWithoutLimit(String maxmemory) {
+    @ValueSource(strings = {"1025mb", "2gb", "1073741825", "-1", "75%", "9999999999999999999gb", ""})
+    void refusesAMaxmemoryThatIsNoPartOfTheMemory(String maxmemory) {
         world.config("production", "base", "", "", "", Map.of())
                 .config("base", "", "valkey-9-1", "1", "1Gi", Map.of("maxmemory", maxmemory));
 
         assertThat(sentence())
-                .isEqualTo(
-                        "maxmemory of ValkeyConfig 'base' is '" + maxmemory + "', allowed is 1 byte to"
-                                + " resources.memory (1Gi = 1073741824 bytes); the largest safe value is 812mb, and 0 would mean no limit");
+                .isEqualTo("maxmemory of ValkeyConfig 'base' is '" + maxmemory + "', allowed is 1 byte to"
+                        + " resources.memory (1Gi = 1073741824 bytes); the largest safe value is 812mb");
     }
 
     @ParameterizedTest

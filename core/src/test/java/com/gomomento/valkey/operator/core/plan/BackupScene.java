@@ -53,6 +53,9 @@ final class BackupScene {
     /** The annotations of the ValkeyCluster. */
     final Map<String, String> annotations = new TreeMap<>();
 
+    /** The names of the cluster's Services that belong to somebody else. */
+    List<String> takenServices = List.of();
+
     boolean backupsCanBeListed = true;
     boolean heldByFinalizer;
     boolean usersAreInForce = true;
@@ -135,6 +138,7 @@ final class BackupScene {
         List<NodeName> proven = usersAreInForce ? List.copyOf(seen.reports().keySet()) : List.of();
         KubernetesView view = withNote(seen.kubernetes())
                 .withSurroundings(new Surroundings(scene.machines, List.of(), heldByFinalizer));
+        view = view.withDetails(view.details().withTakenServices(takenServices));
         Observation observation = new Observation(
                 backupsCanBeListed
                         ? view.withBackups(

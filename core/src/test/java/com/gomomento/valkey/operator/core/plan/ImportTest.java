@@ -16,7 +16,10 @@ import com.gomomento.valkey.operator.core.scene.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How an import follows its source and cuts over. */
 class ImportTest {
@@ -35,6 +38,60 @@ class ImportTest {
         assertThat(world.fill().state()).isEqualTo(Fill.State.FOLLOWING);
         assertThat(world.fill().closes(Scene.shard(1))).isTrue();
         assertThat(world.writes).isEmpty();
+    }
+
+    private static BackupScene importingFrom(String address) {
+        Optional<String> none = Optional.empty();
+        return BackupScene.creating(
+                new Bootstrap.Import(new Bootstrap.Source(address, false, none, none, none, none, none, 60), false));
+    }
+
+    /** Each attempt empties the cluster first, and would then find that both sides have the same keys. */
+    @ParameterizedTest
+    @ValueSource(strings = {"%s", "%s:6379", "redis://%s.%s:6379/0", "%s.%s.svc", "%s.%s.svc.cluster.local.:6379"})
+    void aClusterDoesNotImportFromItsOwnService(String address) {
+        BackupScene itself = importingFrom(address.formatted(Scene.KEY.name(), Scene.KEY.namespace()));
+
+        assertThat(itself.form().status().message()).contains("a cluster can't import from itself");
+        assertThat(itself.movers).isEmpty();
+    }
+
+    @Test
+    void theSameNameInAnotherNamespaceIsAnotherServer() {
+        BackupScene other = importingFrom(Scene.KEY.name() + ".elsewhere.svc:6379");
+        other.form();
+
+        assertThat(other.movers).hasSize(1);
+    }
+
+    @Test
+    void theImportGoesAheadWhileTheOldChartHasItsNames() {
+        BackupScene moving = importingFrom(Scene.KEY.name() + ":6379");
+        moving.takenServices = List.of(Scene.KEY.name());
+        moving.step();
+        moving.scene = Scene.active(2, 0);
+        moving.scene.budget = OptionalInt.of(0);
+        moving.refuse(new KubernetesAction.ApplyDisruptionBudget(2).key(), 1, "it belongs to somebody else");
+
+        assertThat(moving.steps(3).status().message()).contains("it belongs to somebody else");
+        assertThat(moving.movers).hasSize(1);
+    }
+
+    /** The old Service is deleted too early. The mover still has its connection, and the cluster may have the only copy. */
+    @Test
+    void aMoverThatRunsOutlivesTheOldServiceButNoNewOneStarts() {
+        BackupScene moving = importingFrom(Scene.KEY.name() + ":6379");
+        moving.takenServices = List.of(Scene.KEY.name());
+        moving.form();
+        moving.report(MoverReport.Stage.FOLLOWING, "");
+        moving.takenServices = List.of();
+        moving.steps(3);
+        assertThat(moving.fill().state()).isEqualTo(Fill.State.FOLLOWING);
+
+        moving.report(MoverReport.Stage.FAILED, "the source has restarted");
+
+        assertThat(moving.steps(20).status().message()).contains("a cluster can't import from itself");
+        assertThat(moving.tasks).hasSize(1);
     }
 
     @Test

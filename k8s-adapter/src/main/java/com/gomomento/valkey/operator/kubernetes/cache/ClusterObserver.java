@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.observe.KubernetesView;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.observe.Surroundings;
+import com.gomomento.valkey.operator.core.observe.ViewDetails;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Obscured;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
@@ -84,7 +85,7 @@ public final class ClusterObserver {
         try {
             refuse(cluster.incomplete());
             refuse(mirror.gap(declaration));
-            for (ObjectName name : reads(ResourceKind.SECRET, key)) {
+            for (ObjectName name : internalSecrets(key)) {
                 refuse(mirror.secrets
                         .get(name)
                         .filter(secret -> secret.ownedBy(uid))
@@ -116,7 +117,11 @@ public final class ClusterObserver {
                                     mirror.machines(),
                                     otherBudgets(declaration, pods.values()),
                                     seen.heldByFinalizer()))
-                    .withClientObjects(mirror.clientObjects(declaration));
+                    .withDetails(ViewDetails.NONE
+                            .withClientObjects(Optional.of(mirror.clientObjects(declaration)))
+                            .withBinding(own(mirror.secrets, Names.binding(key), uid, SecretSeen::binding))
+                            .withOwnsPassword(own(mirror.secrets, Names.generatedPassword(key), uid, Optional::of)
+                                    .isPresent()));
             // An object may have been left out while the others were read.
             refuse(mirror.gap(declaration));
             boolean invalid = seen.status()
@@ -147,10 +152,18 @@ public final class ClusterObserver {
             case CONFIG_MAP -> List.of(Names.serverConfig(key), Names.forClients(key, ClientObject.Connection.SUFFIX));
             case DISRUPTION_BUDGET -> List.of(Names.disruptionBudget(key));
             case SECRET ->
-                List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
+                Stream.concat(
+                                internalSecrets(key).stream(),
+                                Stream.of(Names.binding(key), Names.generatedPassword(key)))
+                        .toList();
             case CLUSTER, NODE, POD, MOVER, CLAIM, BACKUP, ENDPOINT_SLICE, CONFIG, IMAGE, ROLE, OTHER_BUDGET, MACHINE ->
                 List.of();
         };
+    }
+
+    /** Returns the Secrets on which the servers depend. */
+    public static List<ObjectName> internalSecrets(ClusterKey key) {
+        return List.of(Names.credentials(key), Names.rotation(key), Names.access(key), Names.certificates(key));
     }
 
     /** Returns what the ValkeyCluster says beyond its declaration. */

@@ -142,7 +142,16 @@ public final class Mirror {
                 && read.withoutUid().stream()
                         .noneMatch(name -> pod(cluster, name).isPresent())
                 && (!(read.object() instanceof ClientObject.EndpointSlice slice)
-                        || TwinSlice.of(slice, cluster, this).isAsWanted());
+                        || (TwinSlice.of(slice, cluster, this).isAsWanted()
+                                && !(read.detached()
+                                        && ownsService(cluster, slice.service().of(cluster.key())))));
+    }
+
+    /** True if the cluster owns the Service with this name. */
+    public boolean ownsService(ClusterDeclaration cluster, String name) {
+        return services.get(new ObjectName(cluster.key().namespace(), name))
+                .filter(service -> service.ownedBy(cluster.uid()))
+                .isPresent();
     }
 
     /** Returns why the mirror may lack objects of this cluster, other than claims. */
@@ -230,15 +239,16 @@ public final class Mirror {
 
     private record CatalogCopy(long changes, Catalog catalog) {}
 
-    /** The clusters that use a catalog object, directly or through a ValkeyConfig's {@code baseRef}. */
+    /** The clusters that use a catalog object, directly or through a ValkeyConfig's {@code baseRef}, and those that wait for a default. */
     public List<ClusterKey> usersOf(ResourceKind kind, String name) {
         Catalog catalog = catalog();
         return clusters.all().stream()
                 .map(cluster -> cluster.value().declaration())
                 .flatMap(declaration -> readable(declaration).stream())
-                .filter(cluster -> References.of(cluster, catalog).stream()
-                        .anyMatch(used -> LateReferences.kind(used.kind()) == kind
-                                && used.name().equals(name)))
+                .filter(cluster -> cluster.configRef().isEmpty()
+                        || References.of(cluster, catalog).stream()
+                                .anyMatch(used -> LateReferences.kind(used.kind()) == kind
+                                        && used.name().equals(name)))
                 .map(ClusterDeclaration::key)
                 .toList();
     }

@@ -30,7 +30,11 @@ public record TwinSlice(ObjectName name, ClientObject.EndpointSlice wanted, Opti
                 .filter(twin -> twin.ownedBy(cluster.uid()))
                 .flatMap(twin -> twin.value()
                         .map(read -> new ClientObjects.Seen(
-                                read.object(), twin.uid(), twin.resourceVersion(), read.intact(), Optional.empty())));
+                                read.object(),
+                                twin.uid(),
+                                twin.resourceVersion(),
+                                read.intact() && !read.detached(),
+                                Optional.empty())));
         List<String> families = mirror.services
                 .get(Names.forClients(cluster.key(), first.service().suffix()))
                 .flatMap(service -> service.value().forClients())

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,12 +66,14 @@ public final class ClientManifests {
      *
      * @param before what it is now; empty if it does not exist
      * @param pods finds a pod of the cluster
+     * @param ownsService says whether the cluster has a Service. An EndpointSlice gets its label only then, so that it takes no clients from another.
      */
     public static Map<String, Object> manifest(
             ClusterDeclaration owner,
             ClientObject object,
             Optional<ClientObject> before,
-            Function<NodeName, Optional<PodView>> pods) {
+            Function<NodeName, Optional<PodView>> pods,
+            Predicate<ServiceName> ownsService) {
         Map<String, Object> content = new TreeMap<>();
         SortedMap<String, String> labels = Markers.labels(owner.key());
         Map<String, Object> annotations = new TreeMap<>();
@@ -88,7 +91,9 @@ public final class ClientManifests {
             }
             case ClientObject.EndpointSlice slice -> {
                 content.putAll(slice(owner.key(), slice, pods));
-                labels.put(SERVICE_NAME, slice.service().of(owner.key()));
+                if (ownsService.test(slice.service())) {
+                    labels.put(SERVICE_NAME, slice.service().of(owner.key()));
+                }
                 labels.put(ResourceKind.SLICE_MANAGED_BY, ValkeyKind.GROUP);
                 slice.term().ifPresent(term -> annotations.put(TERM, term.number() + " " + term.primary()));
             }
@@ -104,6 +109,16 @@ public final class ClientManifests {
         Map<String, Object> manifest =
                 OwnedObjects.object(kind(object), owner, Names.forClients(owner.key(), object.suffix()), content);
         return OwnedObjects.withMarks(manifest, labels, annotations);
+    }
+
+    /** Returns a copy of a Service's manifest that asks for this cluster IP. */
+    public static Map<String, Object> withClusterIp(Map<String, Object> service, String ip) {
+        Map<String, Object> spec =
+                new TreeMap<>(new KubeObject(service).at("spec").fields());
+        spec.put("clusterIP", ip);
+        Map<String, Object> copy = new TreeMap<>(service);
+        copy.put("spec", spec);
+        return copy;
     }
 
     private static Map<String, String> annotations(ClientObject.Service service) {
@@ -194,6 +209,7 @@ public final class ClientManifests {
      *
      * @param withoutUid the pods that an EndpointSlice knows only by name, as those of earlier releases do
      * @param families {@code spec.ipFamilies} of a Service
+     * @param detached true for an EndpointSlice that lacks the label of its Service
      * @see ClientObjects.Seen
      */
     public record Read(
@@ -201,7 +217,8 @@ public final class ClientManifests {
             boolean intact,
             Optional<String> address,
             List<NodeName> withoutUid,
-            List<String> families) {}
+            List<String> families,
+            boolean detached) {}
 
     /** Reads a Service; empty if it is none of those for clients. */
     static Optional<Read> service(KubeObject object) {
@@ -246,7 +263,8 @@ public final class ClientManifests {
                 intact,
                 address,
                 List.of(),
-                spec.words("ipFamilies"));
+                spec.words("ipFamilies"),
+                false);
     }
 
     /** Reads an EndpointSlice; empty if it has none of the operator's names. */
@@ -283,10 +301,10 @@ public final class ClientManifests {
                 pods,
                 term,
                 !rest.isEmpty() && object.objects("ports").size() > 1);
-        boolean intact = pods.size() == object.objects("endpoints").size()
-                && object.has(Map.of("ports", ports(slice)))
-                && object.at("metadata", "labels").hasText(SERVICE_NAME, ownerName(object) + "-" + name.suffix());
-        return new Read(slice, intact, Optional.empty(), List.copyOf(withoutUid), List.of());
+        boolean intact = pods.size() == object.objects("endpoints").size() && object.has(Map.of("ports", ports(slice)));
+        boolean detached =
+                !object.at("metadata", "labels").hasText(SERVICE_NAME, ownerName(object) + "-" + name.suffix());
+        return new Read(slice, intact, Optional.empty(), List.copyOf(withoutUid), List.of(), detached);
     }
 
     /** Reads a ConfigMap; empty if it is not the one for applications. */
@@ -298,7 +316,8 @@ public final class ClientManifests {
                         true,
                         Optional.empty(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        false));
     }
 
     private static Optional<ServiceName> serviceName(KubeObject object, BiPredicate<ServiceName, String> fits) {

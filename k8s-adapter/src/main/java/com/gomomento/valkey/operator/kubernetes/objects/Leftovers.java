@@ -94,16 +94,22 @@ public final class Leftovers {
                 name.equals(Names.serverConfig(key))
                         ? Optional.of(new Leftover.ServerConfig(note(object)))
                         : plain.filter(_ -> names.apply(key).contains(name));
-            case SECRET ->
-                name.equals(Names.rotation(key))
-                        ? Optional.of(new Leftover.Rotation())
-                        : plain.filter(_ -> names.apply(key).contains(name)
-                                || name.equals(Names.exporterLogin(key))
-                                || isOfMover(name, user -> Names.moverLogin(key, user)));
+            case SECRET -> secret(name, key, names.apply(key));
             case SERVICE, DISRUPTION_BUDGET ->
                 plain.filter(_ -> names.apply(key).contains(name));
             case CLUSTER, BACKUP, CLAIM -> Optional.empty();
         };
+    }
+
+    private static Optional<Leftover.Content> secret(ObjectName name, ClusterKey key, List<ObjectName> own) {
+        if (name.equals(Names.rotation(key))) {
+            return Optional.of(new Leftover.Rotation());
+        }
+        // A generated password has no owner on purpose, as long as the volumes are to be retained.
+        boolean taken = (own.contains(name) && !name.equals(Names.generatedPassword(key)))
+                || name.equals(Names.exporterLogin(key))
+                || isOfMover(name, user -> Names.moverLogin(key, user));
+        return taken ? Optional.of(new Leftover.Plain()) : Optional.empty();
     }
 
     private static boolean isOfMover(ObjectName name, Function<MoverUser, ObjectName> naming) {

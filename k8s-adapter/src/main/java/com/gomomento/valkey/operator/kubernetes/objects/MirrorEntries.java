@@ -88,13 +88,15 @@ public final class MirrorEntries {
      * @param missing the keys that the Secret should have but hasn't
      * @param rotation what the {@code -internal-rotation} Secret has
      * @param certificates what the {@code -tls-mounted} Secret has
+     * @param binding what the {@code -app} Secret has
      */
     public record SecretSeen(
             Optional<Credentials> credentials,
             Optional<AclFile> aclFile,
             List<String> missing,
             Optional<Rotation> rotation,
-            Optional<MountedCertificates> certificates) {}
+            Optional<MountedCertificates> certificates,
+            Optional<Catalog.Secret> binding) {}
 
     /** A ConfigMap. It has either {@code valkey.conf} or the connection details for applications. */
     public record ConfigMapSeen(Optional<String> serverConfig, Optional<ClientManifests.Read> forClients) {}
@@ -220,13 +222,15 @@ public final class MirrorEntries {
         List<String> missing = Names.keysOfSecret(object.objectName().name()).stream()
                 .filter(key -> secretText(data, key).isEmpty())
                 .toList();
+        Catalog.Secret whole = wholeSecret(object);
         return new SecretSeen(
                 credentials,
                 aclFile,
                 missing,
                 credentials(data, Names.PREVIOUS)
                         .flatMap(previous -> credentials.map(next -> new Rotation(previous, next))),
-                MountedCertificates.of(wholeSecret(object).data()));
+                MountedCertificates.of(whole.data()),
+                object.hasText("type", OwnedObjects.BINDING_TYPE) ? Optional.of(whole) : Optional.empty());
     }
 
     public static Catalog.Secret wholeSecret(KubeObject object) {

@@ -112,7 +112,11 @@ final class MoverFiles {
         fields.put("pauseSeconds", source.pauseSeconds());
         fields.put("cutOverFile", DIR + "task/" + MoverPod.CUT_OVER_FILE);
         source.method().ifPresent(method -> fields.put("method", method));
-        source.credentialsSecret().ifPresent(name -> addCredentials(fields, "source", name, "username", PASSWORD));
+        source.credentialsSecret()
+                .ifPresent(name -> addCredentials(fields, "source", name, "username", source.passwordKey()));
+        if (!source.passwordKey().equals(PASSWORD)) {
+            fields.put("passwordKey", source.passwordKey());
+        }
         if (source.tls()) {
             Map<String, Object> tls = new TreeMap<>(authority(source.caSecret()));
             source.serverName().ifPresent(name -> tls.put("serverName", name));

@@ -157,7 +157,7 @@ public final class MoverPod {
                         OptionalLong.of(SECONDS_ON_LOST_NODE)));
 
         SortedMap<String, Object> spec = PodTemplate.baseSpec(GRACE_SECONDS);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
+        spec.put("securityContext", PodTemplate.podSecurityWithClaim(PodTemplate.ids(owner, fixedIds)));
         spec.put("nodeSelector", owner.nodeSelector());
         spec.put("tolerations", PodTemplate.tolerations(Stream.concat(lostNode, owner.tolerations().stream())));
         PodTemplate.addOptions(spec, owner.podOptions());

@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.volume.VolumeReader;
@@ -57,6 +58,14 @@ public final class Names {
     /** Users tend to call their own Secret {@code {cluster}-tls}. */
     public static ObjectName certificates(ClusterKey key) {
         return new ObjectName(key.namespace(), key.name() + "-tls-mounted");
+    }
+
+    public static ObjectName generatedPassword(ClusterKey key) {
+        return new ObjectName(key.namespace(), Password.generatedSecret(key));
+    }
+
+    public static ObjectName binding(ClusterKey key) {
+        return new ObjectName(key.namespace(), Password.bindingSecret(key));
     }
 
     /** The Secret from which exporters in pods of earlier releases read their password. Nothing writes it any more. */

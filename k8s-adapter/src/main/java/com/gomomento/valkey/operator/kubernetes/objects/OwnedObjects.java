@@ -1,8 +1,14 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.access.Rotation;
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.objects.Metadata;
+import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.observe.AclFile;
 import com.gomomento.valkey.operator.core.observe.Credentials;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
@@ -23,6 +29,9 @@ import java.util.TreeMap;
 
 /** Builds the objects that the operator creates for a cluster, except its Pods. The cluster's UID owns all of them. */
 public final class OwnedObjects {
+
+    /** The Service Binding specification asks for this type of Secret. */
+    static final String BINDING_TYPE = "servicebinding.io/" + Binding.TYPE;
 
     private static final String CLIENT_PORT_NAME = "client";
     private static final String BUS_PORT_NAME = "bus";
@@ -117,6 +126,29 @@ public final class OwnedObjects {
         content.further().forEach((key, text) -> data.put(key, base64(text)));
         credentials.ifPresent(passwords -> data.putAll(credentialsData(passwords)));
         return object(ResourceKind.SECRET, owner, Names.access(owner.key()), Map.of("type", "Opaque", "data", data));
+    }
+
+    /** The Secret with a generated password. It has no owner, because it may have to outlive the cluster, as its volumes do. */
+    public static Map<String, Object> generatedPassword(ClusterDeclaration owner, SecretText password) {
+        Map<String, Object> secret =
+                secret(owner, Names.generatedPassword(owner.key()), "Opaque", Map.of(Password.KEY, password.reveal()));
+        metadata(secret).remove("ownerReferences");
+        metadata(secret)
+                .put("annotations", Metadata.defaults(ObjectRef.Kind.CLAIM).annotations());
+        return secret;
+    }
+
+    /** The Secret for applications. */
+    public static Map<String, Object> binding(ClusterDeclaration owner, Catalog.Secret content) {
+        return secret(owner, Names.binding(owner.key()), BINDING_TYPE, content.data());
+    }
+
+    /** Each value has a character for each byte. */
+    private static Map<String, Object> secret(
+            ClusterDeclaration owner, ObjectName name, String type, Map<String, String> values) {
+        SortedMap<String, String> data = new TreeMap<>(values);
+        data.replaceAll((_, bytes) -> Base64.getEncoder().encodeToString(bytes.getBytes(StandardCharsets.ISO_8859_1)));
+        return object(ResourceKind.SECRET, owner, name, Map.of("type", type, "data", data));
     }
 
     /**

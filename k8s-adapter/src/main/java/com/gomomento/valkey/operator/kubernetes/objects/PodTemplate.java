@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -40,9 +41,6 @@ public final class PodTemplate {
 
     /** The fields of a pod that name a user or a group. */
     public static final List<String> IDS = List.of("runAsUser", "runAsGroup", "fsGroup");
-
-    /** User and group of the server in the official images. */
-    private static final int VALKEY_ID = 999;
 
     /**
      * On SIGTERM a primary pauses its clients for up to 10 s, the server's {@code shutdown-timeout}, until its replicas
@@ -91,9 +89,10 @@ public final class PodTemplate {
         spec.put("containers", List.of(container(member, options)));
         Optional<Exporter> exporter = member.spec().server().exporter();
         exporter.ifPresent(wanted -> ExporterContainer.addTo(spec, member.spec(), wanted, exporterLogsIn));
-        SidecarContainers.addTo(spec, member.spec().server().sidecars(), fixedIds);
-        spec.put("securityContext", podSecurity(fixedIds));
-        mount.ifPresent(volume -> VolumePods.addTo(spec, member, volume, fixedIds));
+        Optional<PodIds> ids = ids(owner, fixedIds);
+        SidecarContainers.addTo(spec, member.spec().server().sidecars(), ids);
+        spec.put("securityContext", podSecurity(ids));
+        mount.ifPresent(volume -> VolumePods.addTo(spec, member, volume, ids));
         addOptions(spec, options);
         SortedMap<String, String> labels = new TreeMap<>(options.labels());
         labels.putAll(member.labels());
@@ -104,6 +103,7 @@ public final class PodTemplate {
             spec.put("serviceAccountName", account);
             annotations.put(Conventions.SERVICE_ACCOUNT, account);
         });
+        askedIds(owner).ifPresent(asked -> annotations.put(PodIds.ANNOTATION, asked.text()));
         // Without it, the cluster autoscaler never removes the Kubernetes node. It still asks the budget before an
         // eviction.
         annotations.putIfAbsent("cluster-autoscaler.kubernetes.io/safe-to-evict", "true");
@@ -177,7 +177,7 @@ public final class PodTemplate {
     private static Map<String, Object> container(CreateMember member, PodOptions options) {
         Resources size = member.spec().server().resources();
         Map<String, Object> container =
-                container(CONTAINER, member.spec().server().image(), resources(size.cpu(), size.memory()));
+                container(CONTAINER, member.spec().server().image(), resources(size, size.memory()));
         container.put("command", List.of("valkey-server"));
         container.put("args", args(member));
         List<Map<String, Object>> variables = new ArrayList<>(List.of(CopyGuard.variable("POD_IP", "status.podIP")));
@@ -256,6 +256,11 @@ public final class PodTemplate {
         return Map.of("requests", amounts(cpu, memory), "limits", amounts(cpu, memory));
     }
 
+    /** Returns the CPU of a server, which may have no limit, with this much memory. */
+    static Map<String, Object> resources(Resources server, String memory) {
+        return Map.of("requests", amounts(server.cpuRequest(), memory), "limits", amounts(server.cpu(), memory));
+    }
+
     /** Returns requests or limits, without the amounts that are {@link Resources#NONE}. */
     static Map<String, String> amounts(String cpu, String memory) {
         Map<String, String> amounts = new TreeMap<>(Map.of("cpu", cpu, "memory", memory));
@@ -263,17 +268,25 @@ public final class PodTemplate {
         return amounts;
     }
 
-    static Map<String, Object> podSecurity(boolean fixedIds) {
+    /** Returns the ids of {@code spec.securityContext}. Lost pods are replaced while the spec is invalid, too, but never as root. */
+    public static Optional<PodIds> askedIds(ClusterDeclaration owner) {
+        return owner.details().podIds().filter(ids -> ids.faults().isEmpty());
+    }
+
+    /** Returns the user and the groups of a pod; empty if the platform chooses them. */
+    static Optional<PodIds> ids(ClusterDeclaration owner, boolean fixedIds) {
+        return fixedIds ? askedIds(owner).or(() -> Optional.of(PodIds.DEFAULT)) : Optional.empty();
+    }
+
+    static Map<String, Object> podSecurity(Optional<PodIds> ids) {
         Map<String, Object> security =
                 new TreeMap<>(Map.of("runAsNonRoot", true, "seccompProfile", Map.of("type", "RuntimeDefault")));
-        if (fixedIds) {
-            IDS.forEach(field -> security.put(field, VALKEY_ID));
-        }
+        ids.ifPresent(fixed -> fixed.byField().forEach((field, id) -> security.put(field, id.intValue())));
         return security;
     }
 
-    static Map<String, Object> podSecurityWithClaim(boolean fixedIds) {
-        Map<String, Object> security = podSecurity(fixedIds);
+    static Map<String, Object> podSecurityWithClaim(Optional<PodIds> ids) {
+        Map<String, Object> security = podSecurity(ids);
         // Otherwise the kubelet would change every file on the volume at each start.
         security.put("fsGroupChangePolicy", "OnRootMismatch");
         return security;

@@ -1,9 +1,11 @@
 package com.gomomento.valkey.operator.kubernetes.objects;
 
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds the containers for the sidecars of a ValkeyConfig. As with the exporter, the kubelet restarts them, and stops them once the server has ended. */
@@ -22,9 +24,9 @@ final class SidecarContainers {
     /**
      * Adds sidecars to the spec of a pod. They have no probes, because the server starts after them, and a proxy may listen only once the server does.
      *
-     * @param fixedIds if false, the platform gives all containers the same user, so they must not see each other's processes
+     * @param ids those of the server. If they are empty, the platform gives all containers the same user, so they must not see each other's processes
      */
-    static void addTo(Map<String, Object> pod, List<Sidecar> sidecars, boolean fixedIds) {
+    static void addTo(Map<String, Object> pod, List<Sidecar> sidecars, Optional<PodIds> ids) {
         if (sidecars.isEmpty()) {
             return;
         }
@@ -43,14 +45,15 @@ final class SidecarContainers {
                         "readOnly",
                         mount.scratch().isEmpty()));
             }
-            containers.add(container(sidecar, mounts, fixedIds));
+            containers.add(container(sidecar, mounts, ids));
         }
         pod.put("initContainers", containers);
         pod.put("volumes", volumes);
-        pod.put("shareProcessNamespace", fixedIds);
+        pod.put("shareProcessNamespace", ids.isPresent());
     }
 
-    private static Map<String, Object> container(Sidecar sidecar, List<Map<String, Object>> mounts, boolean fixedIds) {
+    private static Map<String, Object> container(
+            Sidecar sidecar, List<Map<String, Object>> mounts, Optional<PodIds> ids) {
         Map<String, Object> container =
                 PodTemplate.sidecar(sidecar.name(), sidecar.image(), sidecar.cpu(), sidecar.memory());
         container.put("command", sidecar.command());
@@ -64,9 +67,9 @@ final class SidecarContainers {
                         .map(port -> Map.of("name", port.name(), "containerPort", port.number()))
                         .toList());
         container.put("volumeMounts", mounts);
-        if (fixedIds) {
+        if (ids.isPresent()) {
             Map<String, Object> security = new TreeMap<>(PodTemplate.containerSecurity());
-            security.put("runAsUser", USER);
+            security.put("runAsUser", ids.get().runAsUser() == USER ? USER - 1 : USER);
             container.put("securityContext", security);
         }
         return container;

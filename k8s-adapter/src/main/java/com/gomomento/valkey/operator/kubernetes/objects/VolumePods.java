@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.objects;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.Quantity;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
@@ -49,7 +50,7 @@ public final class VolumePods {
     public record Mount(String claim, Optional<String> preparer) {}
 
     /** Gives the spec of a member's pod its claim in place of the empty folder. */
-    static void addTo(Map<String, Object> spec, CreateMember member, Mount mount, boolean fixedIds) {
+    static void addTo(Map<String, Object> spec, CreateMember member, Mount mount, Optional<PodIds> ids) {
         List<Object> volumes = new ArrayList<>((List<?>) spec.getOrDefault("volumes", List.of()));
         volumes.replaceAll(volume ->
                 volume instanceof Map<?, ?> map && DATA.equals(map.get("name")) ? data(mount.claim()) : volume);
@@ -63,7 +64,7 @@ public final class VolumePods {
             spec.put("initContainers", containers);
         });
         spec.put("volumes", volumes);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
+        spec.put("securityContext", PodTemplate.podSecurityWithClaim(ids));
     }
 
     /** Returns the further arguments of a server. One that starts on an old volume reads the ACL file that the init container has made. */
@@ -95,7 +96,7 @@ public final class VolumePods {
                         member.spec().reach().mode().name(),
                         ServerConfig.ACCESS_DIR + "/" + Names.USERS_KEY,
                         USERS_FOR_LOAD),
-                PodTemplate.resources(server.cpu(), atLeast(LEAST_MEMORY, server.memory())),
+                PodTemplate.resources(server, atLeast(LEAST_MEMORY, server.memory())),
                 List.of(
                         Map.of("name", DATA, "mountPath", ServerConfig.DATA_DIR),
                         PodTemplate.readOnly(START, START_DIR),
@@ -125,7 +126,7 @@ public final class VolumePods {
             boolean fixedIds) {
         String claim = read.volume().name();
         Map<String, Object> spec = PodTemplate.baseSpec(READER_GRACE_SECONDS);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(fixedIds));
+        spec.put("securityContext", PodTemplate.podSecurityWithClaim(PodTemplate.ids(owner, fixedIds)));
         spec.put("affinity", PodPlacement.affinityOfReader(read.placement()));
         PodTemplate.place(spec, read.placement());
         PodTemplate.addOptions(spec, owner.podOptions());

@@ -160,7 +160,8 @@ final class BackupFields {
                 secret(from, "certificateSecretRef"),
                 secret(from, "credentialsSecretRef"),
                 from.text("method"),
-                from.integer("pauseSeconds").orElse(DEFAULT_PAUSE_SECONDS));
+                from.integer("pauseSeconds").orElse(DEFAULT_PAUSE_SECONDS),
+                from.object("credentialsSecretRef").text("key").orElse(Bootstrap.Source.PASSWORD_KEY));
     }
 
     private static Optional<String> secret(Fields parent, String name) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.kubernetes.resource;
 
 import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.Exporter;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.objects.Conventions;
 import com.gomomento.valkey.operator.core.objects.Metadata;
@@ -37,6 +38,18 @@ final class PodFields {
         return new Conventions(
                 new Metadata(spec.textMap("commonLabels"), spec.textMap("commonAnnotations")),
                 spec.text("serviceAccountName"));
+    }
+
+    /** Reads {@code spec.securityContext}. One without any id is the same as none. */
+    static Optional<PodIds> ids(Fields spec) {
+        Fields ids = spec.object("securityContext");
+        if (PodIds.DEFAULT.byField().keySet().stream().noneMatch(ids::has)) {
+            return Optional.empty();
+        }
+        return Optional.of(new PodIds(
+                ids.wholeNumber("runAsUser").orElse(PodIds.DEFAULT.runAsUser()),
+                ids.wholeNumber("runAsGroup").orElse(PodIds.DEFAULT.runAsGroup()),
+                ids.wholeNumber("fsGroup").orElse(PodIds.DEFAULT.fsGroup())));
     }
 
     private static Stream<AffinityTerm> terms(AffinityTerm.Kind kind, Fields affinity) {

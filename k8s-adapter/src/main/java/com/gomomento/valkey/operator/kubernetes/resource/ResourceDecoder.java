@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.ConfigDetails;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.LoginOptions;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.Restrictions;
 import com.gomomento.valkey.operator.core.declare.Selector;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
@@ -94,6 +95,9 @@ public final class ResourceDecoder {
                         .withDetails(ConfigDetails.NONE
                                 .withRollout(RolloutFields.limits(root.object("spec")))
                                 .withSidecars(SidecarFields.declared(root.object("spec")))
+                                .withCpuLimit(OverrideFields.cpuLimit(root.object("spec")))
+                                .withOverrides(OverrideFields.allowed(root.object("spec")))
+                                .withDefaultSince(OverrideFields.defaultSince(root))
                                 .withGeneration(object.generation()))));
     }
 
@@ -137,7 +141,7 @@ public final class ResourceDecoder {
                 object.generation(),
                 object.deleting(),
                 root.object("status").time("formedAt"),
-                spec.requiredText("configRef"),
+                OverrideFields.configRef(root),
                 ShardFields.of(object).inForce(),
                 spec.integer("replicasPerShard").orElse(0),
                 readUsers(spec),
@@ -162,6 +166,11 @@ public final class ResourceDecoder {
                         .withCaSource(TlsFields.caSource(spec))
                         .withStorage(StorageFields.of(spec))
                         .withFailover(FailoverFields.of(spec))
+                        .withOverrides(OverrideFields.overrides(spec))
+                        .withPassword(OverrideFields.password(spec))
+                        .withPodIds(PodFields.ids(spec))
+                        .withManagedBudget(
+                                spec.word("disruptionBudget", Words.BUDGETS).orElse(true))
                         .withConventions(PodFields.conventions(spec))
                         .withBackup(BackupFields.backup(spec))
                         .withMoverResources(BackupFields.moverResources(spec))
@@ -197,8 +206,7 @@ public final class ResourceDecoder {
                                 permission.texts("channels")))
                         .toList(),
                 user.objects("passwordSecretRefs").stream()
-                        .map(secret -> new UserDeclaration.SecretKey(
-                                secret.requiredText("name"), secret.text("key").orElse("password")))
+                        .map(ResourceDecoder::readSecretKey)
                         .toList(),
                 !user.has("enabled") || user.flag("enabled"),
                 LoginOptions.DEFAULT
@@ -206,6 +214,11 @@ public final class ResourceDecoder {
                         .withGracePeriodSeconds(
                                 user.wholeNumber("passwordGracePeriodSeconds").orElse(0))
                         .withKeepConnections(user.flag("keepConnections")));
+    }
+
+    static UserDeclaration.SecretKey readSecretKey(Fields secret) {
+        return new UserDeclaration.SecretKey(
+                secret.requiredText("name"), secret.text("key").orElse(Password.KEY));
     }
 
     private static Toleration readToleration(Fields toleration) {
@@ -240,6 +253,7 @@ public final class ResourceDecoder {
                 StatusDetails.NONE
                         .withExternal(ReachFields.address(status))
                         .withCertificate(TlsFields.certificate(status))
+                        .withBinding(status.object("binding").text("name"))
                         .withConfig(RolloutFields.applied(status))
                         .withBackup(BackupDecoder.summary(status))
                         .withFill(BackupDecoder.fill(status))

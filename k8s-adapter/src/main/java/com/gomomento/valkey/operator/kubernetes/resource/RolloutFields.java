@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.RolloutLimits;
 import com.gomomento.valkey.operator.core.declare.SharedConfig;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.rollout.Report;
 import java.util.LinkedHashMap;
@@ -46,7 +47,8 @@ final class RolloutFields {
                         pairs(config.texts("directives")),
                         PodFields.exporter(config),
                         pairs(config.texts("sources")),
-                        SidecarFields.read(config)),
+                        SidecarFields.read(config),
+                        config.word("cpuLimit", Words.CPU_LIMITS)),
                 config.requiredWord("phase", Words.PHASES),
                 config.texts("changes")));
     }
@@ -70,6 +72,7 @@ final class RolloutFields {
                         .toList());
         json.put("image", image);
         json.put("cpu", config.cpu().orElse(null));
+        json.put("cpuLimit", config.cpuLimit().map(CpuLimit::word).orElse(null));
         json.put("memory", config.memory().orElse(null));
         put(json, "directives", lines(config.directives()));
         json.put("exporter", config.exporter().map(RolloutFields::json).orElse(null));

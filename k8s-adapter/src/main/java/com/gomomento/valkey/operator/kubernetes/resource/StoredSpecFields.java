@@ -86,10 +86,11 @@ final class StoredSpecFields {
         return new ServerSpec(
                 server.requiredText("image"),
                 ServerVersion.parse(server.requiredText("version")),
-                new Resources(
+                Resources.noted(
                         server.text("cpu").orElse(Resources.NONE),
                         memory,
-                        Quantity.parseBytes(memory).orElse(0L)),
+                        Quantity.parseBytes(memory).orElse(0L),
+                        Resources.DATA_PERCENT),
                 RolloutFields.pairs(server.texts("directives")),
                 server.texts("ignored"),
                 PodFields.exporter(server),
@@ -126,6 +127,8 @@ final class StoredSpecFields {
     private static Map<String, Object> json(StoredSpec stored, Fields spec, ClusterStatus status) {
         Map<Object, Object> fields = new HashMap<>(spec.values());
         fields.keySet().removeAll(NOT_STORED);
+        // The copy has no annotations, and so has to name the default that was chosen.
+        fields.putIfAbsent("configRef", stored.declaration().configRef());
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("generation", stored.declaration().generation());
         json.put("observedGeneration", status.observedGeneration());
@@ -147,7 +150,7 @@ final class StoredSpecFields {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("image", server.image());
         json.put("version", server.version().toString());
-        json.put("cpu", server.resources().cpu());
+        json.put("cpu", server.resources().cpuNote());
         json.put("memory", server.resources().memory());
         json.put("directives", RolloutFields.lines(server.directives()));
         json.put("ignored", server.ignored());

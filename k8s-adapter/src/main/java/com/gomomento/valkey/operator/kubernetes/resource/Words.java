@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyAccess;
 import com.gomomento.valkey.operator.core.model.Check;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.ServiceOptions;
@@ -32,6 +33,10 @@ final class Words {
     static final SortedMap<String, Tls.ClientAuth> CLIENT_AUTH = words(Tls.ClientAuth.values(), Tls.ClientAuth::word);
 
     static final SortedMap<String, ZoneSpread> ZONE_SPREAD = words(ZoneSpread.values(), ZoneSpread::word);
+    static final SortedMap<String, CpuLimit> CPU_LIMITS = words(CpuLimit.values(), CpuLimit::word);
+
+    /** The words for a PodDisruptionBudget that the operator keeps (true) or does not create (false). */
+    static final SortedMap<String, Boolean> BUDGETS = Check.sortedCopy(Map.of("Managed", true, "None", false));
 
     /** The words for an ACL rule that allows (true) or denies (false). */
     static final SortedMap<String, Boolean> RULE_ACCESS = Check.sortedCopy(Map.of("allow", true, "deny", false));

@@ -100,7 +100,9 @@ public record ObjectViews(ApiServer api, Mirror mirror, Watches watches) {
         List<ObjectView.Marked> marked = new ArrayList<>();
         boolean all = !cluster.details().conventions().common().isEmpty();
         BiConsumer<ResourceKind, Cached<?>> add = (kind, object) -> {
-            if (all || object.common().isPresent()) {
+            boolean unwanted =
+                    kind == ResourceKind.DISRUPTION_BUDGET && !cluster.details().managedBudget();
+            if (all || unwanted || object.common().isPresent()) {
                 marked.add(new ObjectView.Marked(
                         ref(kind, object),
                         object.common().map(CommonFields::marks).orElse(Marks.NONE)));

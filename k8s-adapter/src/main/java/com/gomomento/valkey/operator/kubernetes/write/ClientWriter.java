@@ -6,12 +6,14 @@ import com.gomomento.valkey.operator.core.observe.ClientObjects;
 import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.OtherServices;
 import com.gomomento.valkey.operator.kubernetes.cache.TwinSlice;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
 import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
 import com.gomomento.valkey.operator.kubernetes.objects.ClientManifests;
 import com.gomomento.valkey.operator.kubernetes.objects.Names;
 import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Writes the objects by which clients find a cluster, each only over the version that its plan has seen. */
-public record ClientWriter(OwnedWriter writer, Mirror mirror) {
+public record ClientWriter(OwnedWriter writer, Mirror mirror, OtherServices others) {
 
     public ActionResult run(ClusterDeclaration owner, ClientAction action) {
         if (!(action.object() instanceof ClientObject.EndpointSlice slice)) {
@@ -71,9 +73,23 @@ public record ClientWriter(OwnedWriter writer, Mirror mirror) {
             when version.isPresent() -> change(owner, object, version.get(), kind, name);
             case ClientAction.Write(ClientObject object, Optional<String> _) ->
                 // An object that existed is in the mirror now, so the next plan can compare it.
-                writer.create(kind, owner, name, manifest(owner, object, Optional.empty()))
-                        .asResult(_ -> new ActionResult.AlreadyDone());
+                create(owner, object, kind, name).asResult(_ -> new ActionResult.AlreadyDone());
         };
+    }
+
+    /** A Service that takes the name of another asks for its cluster IP first. Kubernetes may have given that away meanwhile. */
+    private Creation create(ClusterDeclaration owner, ClientObject object, ResourceKind kind, ObjectName name) {
+        Map<String, Object> manifest = manifest(owner, object, Optional.empty());
+        Optional<String> former = object instanceof ClientObject.Service
+                ? others.formerAddress(owner.key(), name.name())
+                : Optional.empty();
+        if (former.isPresent()) {
+            Creation creation = writer.create(kind, owner, name, ClientManifests.withClusterIp(manifest, former.get()));
+            if (!(creation instanceof Creation.Failed(ActionResult.Rejected _))) {
+                return creation;
+            }
+        }
+        return writer.create(kind, owner, name, manifest);
     }
 
     private ActionResult change(
@@ -98,7 +114,12 @@ public record ClientWriter(OwnedWriter writer, Mirror mirror) {
     }
 
     private Map<String, Object> manifest(ClusterDeclaration owner, ClientObject object, Optional<ClientObject> before) {
-        return ClientManifests.manifest(owner, object, before, name -> mirror.pod(owner, name));
+        return ClientManifests.manifest(
+                owner,
+                object,
+                before,
+                name -> mirror.pod(owner, name),
+                service -> mirror.ownsService(owner, service.of(owner.key())));
     }
 
     private Optional<ClientObjects.Seen> atVersion(ClusterDeclaration owner, ClientObject object, String version) {

@@ -33,7 +33,7 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
         return new Credentials(password(), password(), owner.rotation());
     }
 
-    private static SecretText password() {
+    static SecretText password() {
         byte[] bytes = new byte[PASSWORD_BYTES];
         RANDOM.nextBytes(bytes);
         return SecretText.of(HexFormat.of().formatHex(bytes));
@@ -112,7 +112,7 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
         return writer.create(ResourceKind.SECRET, owner, name, secret).asResult(ifThere);
     }
 
-    private ActionResult delete(ClusterDeclaration owner, ObjectName name) {
+    ActionResult delete(ClusterDeclaration owner, ObjectName name) {
         return mirror.secrets
                 .get(name)
                 .filter(secret -> secret.ownedBy(owner.uid()))

@@ -76,7 +76,7 @@ record MemberCreation(OwnedWriter writer, VolumeWriter volumes) {
                         member.replaces().equals(Optional.of(pod.name())) && !pod.finished() && !pod.terminating());
         return result(
                 Names.member(owner.key(), member.name()),
-                besideOldPod ? create.apply(owner) : ServiceAccounts.orEarlier(writer, owner, create));
+                besideOldPod ? create.apply(owner) : PodIdentity.orEarlier(writer, owner, create));
     }
 
     private static ActionResult result(ObjectName name, Creation creation) {

@@ -21,11 +21,16 @@ final class MoverPodCreation {
     /** Tries one size after the other. Only a refusal leads to another try, because after any other answer the pod may exist. */
     static ActionResult create(
             OwnedWriter writer, ClusterDeclaration owner, ObjectName name, PodSizes sizes, Template template) {
-        Creation creation = ServiceAccounts.orEarlier(
+        Creation creation = PodIdentity.orEarlier(
                 writer,
                 owner,
-                cluster -> PodCreation.withAllowedIds(fixedIds -> writer.create(
-                        ResourceKind.MOVER, cluster, name, template.pod(cluster, sizes.resources(), fixedIds))));
+                cluster -> PodCreation.withAllowedIds(
+                        cluster,
+                        fixedIds -> writer.create(
+                                ResourceKind.MOVER,
+                                cluster,
+                                name,
+                                template.pod(cluster, sizes.resources(), fixedIds))));
         ActionResult result = creation.asResult(_ -> new ActionResult.AlreadyDone());
         Optional<PodSizes> others =
                 result instanceof ActionResult.Rejected(String words) ? sizes.after(words) : Optional.empty();

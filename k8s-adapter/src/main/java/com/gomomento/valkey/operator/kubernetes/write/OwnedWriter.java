@@ -294,7 +294,7 @@ public final class OwnedWriter {
      * True if the object has the operator's label but no owner. This happens after (1) a restored backup, or (2) a
      * cluster deletion that kept the cluster's objects.
      */
-    private static boolean leftOver(KubeObject object) {
+    static boolean leftOver(KubeObject object) {
         return object.metadata().objects("ownerReferences").isEmpty()
                 && Markers.OPERATOR.equals(object.labels().get(Markers.MANAGED_BY));
     }
@@ -375,7 +375,7 @@ public final class OwnedWriter {
      * Turns an answer into a result. An error about a Secret may quote its content, so only the code and reason are
      * kept (invariant S19).
      */
-    private static ActionResult result(ResourceKind kind, Answer answer) {
+    static ActionResult result(ResourceKind kind, Answer answer) {
         if (kind == ResourceKind.SECRET
                 && answer instanceof Answer.Reply reply
                 && !reply.successful()

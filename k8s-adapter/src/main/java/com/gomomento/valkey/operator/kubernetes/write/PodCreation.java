@@ -36,17 +36,20 @@ final class PodCreation {
             logsIn = false;
         }
         ObjectName name = Names.member(owner.key(), member.name());
-        return withAllowedIds(fixedIds ->
-                writer.create(ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, mount, fixedIds, logsIn)));
+        return withAllowedIds(
+                owner,
+                fixedIds -> writer.create(
+                        ResourceKind.POD, owner, name, PodTemplate.pod(owner, member, mount, fixedIds, logsIn)));
     }
 
-    /** Creates a pod with the operator's user and group. If an admission policy refuses them, the platform chooses. */
-    static Creation withAllowedIds(Function<Boolean, Creation> create) {
+    /** Creates a pod with the operator's user and group. If an admission policy refuses them, and the spec names none, the platform chooses. */
+    static Creation withAllowedIds(ClusterDeclaration owner, Function<Boolean, Creation> create) {
         Creation creation = create.apply(true);
-        if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
-                && PodTemplate.IDS.stream().anyMatch(words::contains)) {
-            return create.apply(false);
-        }
-        return creation;
+        return refusesIds(creation) && PodTemplate.askedIds(owner).isEmpty() ? create.apply(false) : creation;
+    }
+
+    static boolean refusesIds(Creation creation) {
+        return creation instanceof Creation.Failed(ActionResult.Rejected(String words))
+                && PodTemplate.IDS.stream().anyMatch(words::contains);
     }
 }

@@ -124,7 +124,7 @@ class ResourceDecoderTest {
             replicasPerShard: true           | spec.replicasPerShard is true or false, allowed is a whole number
             paused: "no"                     | spec.paused is text, allowed is true or false
             configRef: 7                     | spec.configRef is a whole number, allowed is text
-            configRef: ""                    | spec.configRef is missing
+            disruptionBudget: Never          | spec.disruptionBudget is 'Never', allowed is one of Managed, None
             tls: {}                          | spec.tls.secretRef is missing
             acl: {}                          | spec.acl is an object, allowed is a list
             acl: [app]                       | spec.acl[0] is text, allowed is an object

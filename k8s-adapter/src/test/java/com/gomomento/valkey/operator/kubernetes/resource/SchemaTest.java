@@ -20,6 +20,7 @@ import com.gomomento.valkey.operator.core.load.Reading;
 import com.gomomento.valkey.operator.core.load.Scale;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterState;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
@@ -124,9 +125,11 @@ class SchemaTest {
                                     new TreeMap<>(Map.of("ValkeyConfig/small", "0123456789abcdef")),
                                     List.of(new Sidecar(
                                             "proxy", "proxy:1", List.of(), List.of(), List.of(), List.of(), "100m",
-                                            "64Mi", List.of()))),
+                                            "64Mi", List.of())),
+                                    Optional.of(CpuLimit.NONE)),
                             AppliedConfig.Phase.UPDATING,
                             List.of("ValkeyConfig/small"))))
+                    .withBinding(Optional.of("a-app"))
                     .withRestoreRequest(Optional.of(new RestoreRequest(
                             "nightly uid 1970-01-01T00:00:00Z",
                             RestoreRequest.State.BACKING_UP,
@@ -211,6 +214,8 @@ class SchemaTest {
         assertThat(cluster.words("spec.failover.onNodeLoss")).isEqualTo(FailoverFields.ON_NODE_LOSS.keySet());
         assertThat(cluster.words("spec.storage.fsync")).isEqualTo(StorageFields.FSYNC.keySet());
         assertThat(cluster.words("spec.storage.whenDeleted")).isEqualTo(StorageFields.WHEN_DELETED.keySet());
+        assertThat(cluster.words("spec.resources.cpuLimit")).isEqualTo(Words.CPU_LIMITS.keySet());
+        assertThat(cluster.words("spec.disruptionBudget")).isEqualTo(Words.BUDGETS.keySet());
         assertThat(cluster.words("status.state")).isEqualTo(Words.STATES.keySet());
         assertThat(cluster.words("status.nodes[0].role")).isEqualTo(Words.ROLES.keySet());
         assertThat(cluster.words("status.nodes[0].lifecycle")).isEqualTo(Words.LIFECYCLES.keySet());

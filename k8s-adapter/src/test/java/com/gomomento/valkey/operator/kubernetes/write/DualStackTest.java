@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.kubernetes.FakeApiServer;
 import com.gomomento.valkey.operator.kubernetes.Fixtures;
 import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.cache.OtherServices;
 import com.gomomento.valkey.operator.kubernetes.http.ApiServer;
 import com.gomomento.valkey.operator.kubernetes.http.CallTimeouts;
 import com.gomomento.valkey.operator.kubernetes.http.Json;
@@ -175,7 +176,8 @@ class DualStackTest {
     private ActionResult run(ClientAction action) throws IOException {
         try (FakeApiServer server = new FakeApiServer(this::answer);
                 ApiServer api = new ApiServer(server.config(), CallTimeouts.USUAL)) {
-            return new ClientWriter(new OwnedWriter(api, mirror), mirror).run(owner, action);
+            return new ClientWriter(new OwnedWriter(api, mirror), mirror, new OtherServices(api, mirror))
+                    .run(owner, action);
         }
     }
 

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Connections to all servers of the operator's cluster, for emptying them, for {@code import-mode} and for checks. It never reconnects, so an
@@ -102,6 +104,19 @@ final class Destination implements AutoCloseable {
             Server server = new Server(replica, connection, 0, false);
             if (server.hasImportMode()) {
                 server.leaveImportMode();
+            }
+        }
+    }
+
+    /** Refuses a source that is one of these servers. The import would empty it, and then find that both sides have the same keys. */
+    void refuseItself(List<Info> source) {
+        Set<String> ids =
+                source.stream().flatMap(info -> info.find("run_id").stream()).collect(Collectors.toSet());
+        for (Server server : servers) {
+            if (server.info("server").find("run_id").filter(ids::contains).isPresent()) {
+                throw new Refusal(
+                        "the source is pod " + server.node().pod()
+                                + " of this cluster, and a cluster can't import from itself; set spec.bootstrap.import.address to the old server");
             }
         }
     }

@@ -22,6 +22,7 @@ public record ImportTask(Task task, Progress progress) {
             progress.onStop(destination::close);
             ImportContext context = new ImportContext(source, shards, destination, progress, new Warnings());
             List<Info> infos = context.readInfos();
+            destination.refuseItself(infos);
             destination.admit(infos, context.warnings());
             if (source.method().equals(Optional.of(Source.Method.SCAN))) {
                 new ScanMethod(context).run("the import has scanned the source");

@@ -127,7 +127,7 @@ final class SourceAccess {
             what = "refuses the username or password in the Secret "
                     + source.credentialsSecret().orElse("");
         } else if (code.equals("NOAUTH")) {
-            what = "asks for a password; name a Secret with the key password in " + FIELD + ".credentialsSecretRef";
+            what = "asks for a password; name its Secret and its key in " + FIELD + ".credentialsSecretRef";
         } else if (code.equals("NOPERM")) {
             what = "denies its user a right that the import needs (" + e.getMessage() + ")";
         } else if (!code.isEmpty()) {
@@ -150,8 +150,8 @@ final class SourceAccess {
                     ? read(usernameFile, "username", secret).strip()
                     : "";
             // A Secret that was made from a file or with echo ends in a line feed.
-            String password =
-                    read(folder.resolve("password"), "password", secret).replaceFirst("\r?\n\\z", "");
+            String password = read(folder.resolve(source.passwordKey()), source.passwordKey(), secret)
+                    .replaceFirst("\r?\n\\z", "");
             return new Login(username.isEmpty() ? Optional.empty() : Optional.of(username), password);
         });
     }

@@ -251,7 +251,7 @@ final class VolumeStore implements Store {
             why = "the volume is full; enlarge it, or keep fewer backups";
         } else if (e instanceof AccessDeniedException) {
             why =
-                    "permission is denied; let the pod's user or group read and write the volume; both are 999 unless the platform assigns other ids";
+                    "permission is denied; let the pod's user or group read and write the volume; both are 999 unless spec.securityContext or the platform names other ids";
         } else if (e instanceof NoSuchFileException) {
             why = "something else has removed it";
         } else {

@@ -14,6 +14,7 @@ public record Source(
         Optional<Tls> tls,
         Optional<String> credentialsSecret,
         Optional<Path> credentialsDir,
+        String passwordKey,
         Optional<Method> method,
         int pauseSeconds,
         Optional<Path> cutOverFile) {
@@ -47,6 +48,7 @@ public record Source(
                                 tls.optionalPath("keyFile"))),
                 source.optionalText("credentialsSecret"),
                 source.optionalPath("credentialsDir"),
+                source.optionalText("passwordKey").orElse("password"),
                 source.optionalText("method").map(_ -> source.choice("method", Method.class)),
                 source.has("pauseSeconds") ? source.smallNumber("pauseSeconds") : DEFAULT_PAUSE_SECONDS,
                 source.optionalPath("cutOverFile"));

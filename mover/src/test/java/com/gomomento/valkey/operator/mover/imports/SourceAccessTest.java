@@ -27,6 +27,7 @@ class SourceAccessTest {
                         Optional.empty(),
                         Optional.of("old"),
                         credentials,
+                        "password",
                         Optional.empty(),
                         60,
                         Optional.empty()))

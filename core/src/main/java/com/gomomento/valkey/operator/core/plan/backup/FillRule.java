@@ -10,6 +10,7 @@ import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.rule.ServiceNames;
 import com.gomomento.valkey.operator.core.plan.situation.Filling;
 import com.gomomento.valkey.operator.core.plan.situation.Shard;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -110,7 +111,11 @@ public final class FillRule implements Rule.Repair {
         Fill fill = before.lost()
                 .map(lost -> before.with(lost.plus(SlotSet.EMPTY, owners)))
                 .orElse(before);
-        return switch (FillSource.of(fill, situation)) {
+        // A mover that runs keeps its connection to the old server. The next one would empty the cluster first.
+        Optional<FillSource> itself = fill.isBootstrapping() && !fill.needsMover()
+                ? ServiceNames.importFromItself(situation).map(FillSource.Awaited::new)
+                : Optional.empty();
+        return switch (itself.orElseGet(() -> FillSource.of(fill, situation))) {
             case FillSource.Awaited(String sentence) -> {
                 draft.because(Reason.Kind.BLOCKED, sentence);
                 yield FillAttempts.interrupted(fill, sentence);
@@ -123,8 +128,10 @@ public final class FillRule implements Rule.Repair {
                         .in(over ? Fill.State.COMPLETED : Fill.State.PENDING, sentence);
             }
             case FillSource.Known source -> {
-                // A new cluster can settle first, because no client waits for it.
-                boolean settled = !fill.isBootstrapping() || draft.reasons().isEmpty();
+                // A new cluster can settle first, because no client waits for it. A refused write may never
+                // settle: the old servers' chart can have an object of the same name until the cut-over.
+                boolean settled = !fill.isBootstrapping()
+                        || draft.reasons().stream().allMatch(reason -> reason.kind() == Reason.Kind.REFUSED);
                 Fill after = new FillAttempts(source, shards, situation).next(fill, settled);
                 if (fill.lost().isPresent() && beginsWithAnotherSource(fill, after)) {
                     draft.losses().explain(BackupWords.age(source, situation));

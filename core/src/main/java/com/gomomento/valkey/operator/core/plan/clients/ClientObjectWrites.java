@@ -12,6 +12,7 @@ import com.gomomento.valkey.operator.core.plan.ClientAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
+import com.gomomento.valkey.operator.core.plan.rule.ServiceNames;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,7 +29,8 @@ final class ClientObjectWrites {
 
     /**
      * Returns the write that an object needs, if any. An EndpointSlice is not created before it has an address, whose family it must name.
-     * Nor is it created before the cluster has the Service, because a Service of that name may belong to somebody else.
+     * Nor is it created before the cluster has the Service, because a Service of that name may belong to somebody else. If the
+     * adapter says that it does, the adapter also keeps the EndpointSlice apart from it. Replicas then need the term that the EndpointSlice notes.
      */
     static Optional<ClientAction> write(ClientObject wanted, Situation situation) {
         boolean met = seen(situation)
@@ -36,7 +38,11 @@ final class ClientObjectWrites {
                 .map(there -> there.intact() && there.object().equals(wanted))
                 .orElse(wanted instanceof ClientObject.EndpointSlice slice
                         && (slice.pods().isEmpty()
-                                || seen(situation).service(slice.service()).isEmpty()));
+                                || (seen(situation).service(slice.service()).isEmpty()
+                                        && !ServiceNames.isTaken(
+                                                slice.service()
+                                                        .of(situation.metadata().key()),
+                                                situation))));
         return met ? Optional.empty() : Optional.of(new ClientAction.Write(wanted, seen(situation)));
     }
 

@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.rule.ServiceNames;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,10 @@ public final class StandaloneServicesRule implements Rule.Repair {
             return;
         }
         for (ServiceName name : List.of(ServiceName.PRIMARY, ServiceName.REPLICAS)) {
+            if (ClientObjectWrites.seen(situation).service(name).isEmpty()
+                    && ServiceNames.withholds(name.of(situation.metadata().key()), situation, draft)) {
+                continue;
+            }
             SortedMap<String, Integer> ports =
                     new TreeMap<>(Map.of(ClientObject.Service.CLIENT_PORT, ServerConfig.CLIENT_PORT));
             options(name, situation, draft)

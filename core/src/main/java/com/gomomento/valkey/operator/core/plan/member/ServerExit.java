@@ -131,7 +131,7 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     public String explained(ServerVersion said) {
         if (cause == Cause.VOLUME) {
             return words
-                    + "; servers run as user 999 and group 999 unless the platform assigns other ids, and Kubernetes applies no fsGroup to some volumes, such as hostPath and NFS; let that user write to the volume";
+                    + "; servers run as user 999 and group 999 unless spec.securityContext or the platform names other ids, and Kubernetes applies no fsGroup to some volumes, such as hostPath and NFS; let that user write to the volume, or set spec.securityContext to the ids of its owner";
         }
         // A server checks a file that it can't load, and ends with the result of that check, which skips the data
         // of modules. Kubernetes keeps no last lines of a container that ended with 0.

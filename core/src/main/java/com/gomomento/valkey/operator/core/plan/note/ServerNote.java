@@ -23,7 +23,7 @@ public final class ServerNote {
                 "\n",
                 server.image(),
                 server.version().toString(),
-                resources.cpu(),
+                resources.cpuNote(),
                 resources.memory(),
                 Long.toString(resources.memoryBytes()),
                 Integer.toString(resources.dataPercent()),
@@ -37,7 +37,7 @@ public final class ServerNote {
         return new ServerSpec(
                         fields[0],
                         ServerVersion.parse(fields[1]),
-                        new Resources(fields[2], fields[3], Long.parseLong(fields[4]), Integer.parseInt(fields[5])),
+                        Resources.noted(fields[2], fields[3], Long.parseLong(fields[4]), Integer.parseInt(fields[5])),
                         Directives.parse(fields[7]).values())
                 .withExporter(ExporterNote.parse(fields[6]));
     }

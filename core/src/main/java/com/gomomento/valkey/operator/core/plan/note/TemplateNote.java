@@ -5,6 +5,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.Placement;
+import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.Sidecar;
 import com.gomomento.valkey.operator.core.model.Toleration;
@@ -36,7 +37,7 @@ public final class TemplateNote {
         ServerSpec server = spec.server();
         return of(
                 server.image(),
-                server.resources().cpu(),
+                cpu(server.resources()),
                 server.resources().memory(),
                 spec.placement(),
                 server.exporter(),
@@ -67,6 +68,13 @@ public final class TemplateNote {
         exporter.map(ExporterNote::text).ifPresent(parts::add);
         sidecars.ifPresent(parts::add);
         return Fingerprint.of(parts.toArray(String[]::new));
+    }
+
+    /** A request without a limit is another size than both, and its spelling does not count either. */
+    private static String cpu(Resources resources) {
+        return resources.cpu().equals(resources.cpuRequest())
+                ? resources.cpu()
+                : "at least " + amount(resources.cpuRequest());
     }
 
     private static String inFull(Toleration toleration) {

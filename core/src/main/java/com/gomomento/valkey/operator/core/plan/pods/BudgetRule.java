@@ -1,6 +1,9 @@
 package com.gomomento.valkey.operator.core.plan.pods;
 
+import com.gomomento.valkey.operator.core.objects.ObjectRef;
+import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.plan.KubernetesAction;
+import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.member.Member;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
@@ -16,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * Gap: the PodDisruptionBudget is missing, or allows another number of evictions than is safe.
  *
- * <p>Action: write it. It lets one pod go at a time, and none while a shard is not in order, has no replica, or is being moved.
+ * <p>Action: write it. It lets one pod go at a time, and none while a shard is not in order, has no replica, or is being moved. With
+ * {@code disruptionBudget: None}, delete it.
  *
  * <p>Evidence: the members, and those that this plan creates.
  *
@@ -28,10 +32,25 @@ public final class BudgetRule implements Rule.Repair {
 
     @Override
     public void apply(Situation situation, Draft draft) {
+        if (!situation.spec().hasManagedBudget()) {
+            delete(situation, draft);
+            return;
+        }
         int minAvailable = minAvailable(situation, draft);
         if (!situation.cluster().kubernetes().minAvailable().equals(OptionalInt.of(minAvailable))) {
             draft.act(new KubernetesAction.ApplyDisruptionBudget(minAvailable));
         }
+    }
+
+    private static void delete(Situation situation, Draft draft) {
+        situation.cluster().kubernetes().details().objects().stream()
+                .flatMap(view -> view.marked().stream())
+                .map(ObjectView.Marked::object)
+                .filter(object -> object.kind() == ObjectRef.Kind.DISRUPTION_BUDGET)
+                .forEach(budget -> {
+                    draft.progress(Draft.Rank.ASIDE, "deleting the PodDisruptionBudget");
+                    draft.act(new ObjectAction.Delete(budget));
+                });
     }
 
     private static int minAvailable(Situation situation, Draft draft) {

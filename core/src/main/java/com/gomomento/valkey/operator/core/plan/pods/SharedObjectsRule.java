@@ -6,12 +6,15 @@ import com.gomomento.valkey.operator.core.plan.Reason;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.rule.Rule;
+import com.gomomento.valkey.operator.core.plan.rule.ServiceNames;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * Gap: the Service, the ConfigMap or a Secret is missing or differs.
  *
- * <p>Action: write it. Credentials are created once and never overwritten.
+ * <p>Action: write it. Credentials are created once and never overwritten. No pod is created while the Service of other servers would select it.
  *
  * <p>Evidence: what the cluster's UID owns.
  *
@@ -21,10 +24,15 @@ import com.gomomento.valkey.operator.core.plan.situation.Situation;
  */
 public final class SharedObjectsRule implements Rule.Repair {
 
+    /** No watch reports the Services of others. */
+    private static final Duration POLL = Duration.ofSeconds(2);
+
     @Override
     public void apply(Situation situation, Draft draft) {
         KubernetesView view = situation.cluster().kubernetes();
-        if (!view.servicePresent()) {
+        boolean needsService = !view.servicePresent()
+                && !ServiceNames.withholds(situation.metadata().key().name(), situation, draft);
+        if (needsService) {
             draft.act(new KubernetesAction.ApplyService());
         }
         if (!situation.serverConfigInPlace()) {
@@ -39,7 +47,14 @@ public final class SharedObjectsRule implements Rule.Repair {
             }
         });
 
-        if (!situation.podsCanStart() || !view.servicePresent()) {
+        List<String> shared = view.details().sharedServices();
+        if (!shared.isEmpty()) {
+            draft.because(
+                    Reason.Kind.BLOCKED,
+                    "no pod is created, because Service " + shared.getFirst()
+                            + " would send the clients of other servers to it; add a label to the selector of that Service that only those servers have, or give this cluster another name");
+            draft.wakeWithin(POLL);
+        } else if (!situation.podsCanStart() || needsService) {
             draft.because(Reason.Kind.PROGRESS, "creating the Service, the ConfigMap and the Secrets");
         }
     }

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.plan.server;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.objects.Conventions;
@@ -37,6 +38,7 @@ import java.util.SortedMap;
  * @param restartAt pods from before this time are replaced
  * @param volumes which pods have the volume that the spec asks for
  * @param serviceAccount the ServiceAccount that pods are to have
+ * @param ids the user and the groups that pods are to have, if the spec names them
  */
 public record PodInputs(
         ClusterSpec spec,
@@ -51,7 +53,8 @@ public record PodInputs(
         Surroundings surroundings,
         Optional<Instant> restartAt,
         VolumeFit volumes,
-        Optional<String> serviceAccount) {
+        Optional<String> serviceAccount,
+        Optional<PodIds> ids) {
 
     /** Compares the spec with the existing pods and servers. */
     public static PodInputs of(
@@ -80,7 +83,8 @@ public record PodInputs(
                 cluster.kubernetes().surroundings(),
                 declaration.restartAt().filter(cluster.now()::isAfter),
                 new VolumeFit(declaration.details().storage(), cluster),
-                declaration.details().conventions().usable().serviceAccount());
+                declaration.details().conventions().usable().serviceAccount(),
+                declaration.details().podIds().filter(ids -> ids.faults().isEmpty()));
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */
@@ -141,7 +145,7 @@ public record PodInputs(
     }
 
     /**
-     * True if a member is replaced whatever it was made from: its Kubernetes node is drained, it needs another volume or service account,
+     * True if a member is replaced whatever it was made from: its Kubernetes node is drained, it needs another volume, service account or user,
      * its exporter can't log in any more, or the user has asked for a restart.
      */
     public boolean mustLeave(Member member) {
@@ -153,6 +157,7 @@ public record PodInputs(
                 || volumes.needsSuccessor(pod)
                 || accessFile.filter(file -> StaleExporter.isIn(pod, file)).isPresent()
                 || !serviceAccount.orElse("").equals(pod.annotations().getOrDefault(Conventions.SERVICE_ACCOUNT, ""))
+                || !ids.map(PodIds::text).orElse("").equals(pod.annotations().getOrDefault(PodIds.ANNOTATION, ""))
                 || restartAt.filter(pod.createdAt()::isBefore).isPresent();
     }
 

@@ -257,6 +257,7 @@ public record Situation(
         KubernetesView kubernetes = cluster.kubernetes();
         return serverConfigInPlace()
                 && kubernetes.credentialsStored()
+                && kubernetes.details().sharedServices().isEmpty()
                 && kubernetes.aclFile().isPresent()
                 && (spec.tls().isEmpty()
                         || cluster.access()

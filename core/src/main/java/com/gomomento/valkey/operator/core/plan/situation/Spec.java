@@ -132,6 +132,11 @@ public final class Spec {
         return declared.details().conventions().usable().common();
     }
 
+    /** False if {@code disruptionBudget} is {@code None}. */
+    public boolean hasManagedBudget() {
+        return declared.details().managedBudget();
+    }
+
     public boolean paused() {
         return declared.paused();
     }

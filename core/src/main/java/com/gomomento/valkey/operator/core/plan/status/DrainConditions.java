@@ -15,9 +15,15 @@ final class DrainConditions {
 
     private static final String KEEP_NODE = "karpenter.sh/do-not-disrupt";
 
+    private static final String OPEN_BUDGET =
+            "; spec.disruptionBudget: None lets a drain evict the pod, but a shard without another copy is down meanwhile, and without a volume it loses its data";
+
     private DrainConditions() {}
 
     static Optional<Condition> blocked(Situation situation, List<Reason> reasons) {
+        if (!situation.spec().hasManagedBudget()) {
+            return Optional.empty();
+        }
         return otherBudget(situation).or(() -> drain(situation, reasons)).or(() -> noReplica(situation));
     }
 
@@ -42,7 +48,7 @@ final class DrainConditions {
                         name -> blocked(
                                 "SecondBudget",
                                 "PodDisruptionBudget " + name
-                                        + " selects the same pods as the operator's, and Kubernetes evicts no pod with two; delete it or narrow its selector"));
+                                        + " selects the same pods as the operator's, and Kubernetes evicts no pod with two; delete it, narrow its selector, or set spec.disruptionBudget to None"));
     }
 
     private static Optional<Condition> drain(Situation situation, List<Reason> reasons) {
@@ -58,7 +64,7 @@ final class DrainConditions {
                 .map(member -> blocked(
                         "CannotMove",
                         "pod " + member.name() + " can't move off Kubernetes node "
-                                + member.machine().orElseThrow() + ": " + why.text())));
+                                + member.machine().orElseThrow() + ": " + why.text() + OPEN_BUDGET)));
     }
 
     private static Condition blocked(String reason, String message) {

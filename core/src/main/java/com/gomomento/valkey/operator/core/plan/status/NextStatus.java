@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.status;
 
 import com.gomomento.valkey.operator.core.backup.BackupSummary;
 import com.gomomento.valkey.operator.core.backup.Fill;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.ServerVersion;
@@ -71,6 +72,13 @@ public final class NextStatus {
                 StatusDetails.NONE
                         .withExternal(ExternalStatus.of(situation))
                         .withCertificate(CertificateExpiry.validity(situation))
+                        .withBinding(situation
+                                .cluster()
+                                .kubernetes()
+                                .details()
+                                .binding()
+                                .map(_ -> Password.bindingSecret(
+                                        situation.metadata().key())))
                         .withBackup(backup)
                         .withFill(draft.fill().next())
                         .withRestoreRequest(draft.fill().request()));

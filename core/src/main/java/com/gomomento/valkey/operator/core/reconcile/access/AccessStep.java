@@ -65,6 +65,9 @@ public final class AccessStep {
         ClusterDeclaration inForce =
                 facts.stored().filter(_ -> faulty || findings.refusesInput()).orElse(declaration);
         Optional<AccessReport.Certificates> ofTls = tls.map(step -> step.run(inForce, secrets));
+        ofUsers.ifPresent(report -> kubernetes
+                .passwords()
+                .ifPresent(port -> new BindingStep(port, facts, secrets, findings).run(inForce, report)));
         Ledger next = ledger.withAccess(new AccessLedger(
                 users.map(UsersStep::checks).orElse(known.users()),
                 users.map(UsersStep::rulings).orElse(known.rulings()),

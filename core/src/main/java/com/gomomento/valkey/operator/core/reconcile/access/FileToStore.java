@@ -87,13 +87,21 @@ final class FileToStore {
 
     private List<PasswordHistory.Source> sources() {
         return DeclaredUsers.references(facts.declaration(), facts.catalog()).stream()
-                .map(reference -> new PasswordHistory.Source(
-                        reference.user().username(),
-                        reference.key().name(),
-                        reference.key().key(),
-                        reference.hashes(),
-                        Duration.ofSeconds(reference.user().options().gracePeriodSeconds())))
+                .map(this::source)
                 .toList();
+    }
+
+    /** The password of {@code spec.password} is one source wherever it is kept. So the old one also gets its grace period if the field names another Secret. */
+    private PasswordHistory.Source source(DeclaredUsers.Reference reference) {
+        UserDeclaration user = reference.user();
+        boolean ofField = facts.declaration().details().password().isPresent()
+                && user.username().equals(Account.DEFAULT);
+        return new PasswordHistory.Source(
+                user.username(),
+                ofField ? "" : reference.key().name(),
+                ofField ? "" : reference.key().key(),
+                reference.hashes(),
+                Duration.ofSeconds(user.options().gracePeriodSeconds()));
     }
 
     private ExporterLogins.Wanted wanted(Exporter exporter) {

@@ -4,6 +4,7 @@ import com.gomomento.valkey.operator.core.access.AccessMessages;
 import com.gomomento.valkey.operator.core.access.SecretWrite;
 import com.gomomento.valkey.operator.core.plan.Ledger;
 import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.ChangeGate;
 import com.gomomento.valkey.operator.core.reconcile.step.Context;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Writes the cluster's own Secrets, and pauses after a refusal. */
 final class GatedSecretWriter {
@@ -41,15 +43,30 @@ final class GatedSecretWriter {
         String key = write instanceof SecretWrite.MountCertificates
                 ? "apply Secret with TLS files"
                 : "rotate credentials Secret";
+        return write(key, ActionJournal.entry(context.key(), write), () -> apiServer.apply(write));
+    }
+
+    boolean isRefused(String key) {
+        return refusals.containsKey(key);
+    }
+
+    /** Tells users why the last request with this key has failed, if it has. */
+    void tellRefusal(String key) {
+        Optional.ofNullable(refusals.get(key))
+                .ifPresent(last -> findings.because(AccessMessages.refused(key, last.reason())));
+    }
+
+    /** Like {@link #write(SecretWrite)}, for any request. {@code key} names it in messages, and {@code line} is logged if it is applied. */
+    boolean write(String key, Journal.Entry line, Supplier<ActionResult> request) {
         Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
-        refusal.ifPresent(last -> findings.because(AccessMessages.refused(key, last.reason())));
+        tellRefusal(key);
         if (refusal.filter(last -> last.retryAt().isAfter(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
             return false;
         }
-        ActionResult result = apiServer.apply(write);
+        ActionResult result = request.get();
         results.put(key, result);
         if (result instanceof ActionResult.Applied) {
-            context.journal().record(ActionJournal.entry(context.key(), write));
+            context.journal().record(line);
         }
         return result instanceof ActionResult.Applied || result instanceof ActionResult.AlreadyDone;
     }

@@ -28,7 +28,7 @@ public final class ActionJournal {
     public static final String ACL = "operator.controller.acl";
     public static final String TLS = "operator.controller.tls";
     public static final String FAILOVER = "operator.controller.failover";
-    private static final String CONTROLLER = "operator.controller";
+    static final String CONTROLLER = "operator.controller";
     private static final String BOOTSTRAP = "operator.controller.bootstrap";
     private static final String SLOTS = "operator.controller.slots";
     private static final String MEMBERSHIP = "operator.controller.membership";
@@ -142,6 +142,9 @@ public final class ActionJournal {
             case ObjectAction.Mark _, ObjectAction.Resume _ -> Optional.empty();
             case ObjectAction.Take(ObjectRef object) ->
                 line(key, CONTROLLER, "taking over object of an earlier cluster", "object", object.words());
+            case ObjectAction.Delete(ObjectRef object)
+            when object.kind() == ObjectRef.Kind.DISRUPTION_BUDGET ->
+                line(key, CONTROLLER, "deleting PodDisruptionBudget");
             case ObjectAction.Delete(ObjectRef object) ->
                 line(key, CONTROLLER, "deleting object of an earlier cluster", "object", object.words());
         };

@@ -33,6 +33,11 @@ public final class PortNeeds {
                                 kubernetes.backups().isPresent()
                                         && valkey.users().isPresent(),
                                 "this program supports neither spec.backup nor spec.bootstrap"),
+                        new Need(
+                                spec.password().isPresent(),
+                                kubernetes.passwords().isPresent()
+                                        && valkey.users().isPresent(),
+                                "this program does not support spec.password"),
                         // A shard whose data is on a volume would look lost.
                         new Need(
                                 missesVolumes,

@@ -1,0 +1,61 @@
+package com.gomomento.valkey.operator.core.access;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The content of the Secret from which applications take the address and the password. Its keys are those of the Service Binding specification. */
+public final class Binding {
+
+    /** Client libraries and Spring Cloud Bindings know this word, and only some of them know {@code valkey}. */
+    public static final String TYPE = "redis";
+
+    private static final String UNRESERVED = "-._~";
+
+    private Binding() {}
+
+    /**
+     * Returns the Secret.
+     *
+     * @param password a character for each byte. A line break at its end is left out, because servers accept both forms.
+     * @param authorities the CAs that clients are to trust; empty without TLS
+     */
+    public static Catalog.Secret of(String host, int port, SecretText password, Optional<String> authorities) {
+        String plain = password.reveal().replaceFirst("\\r?\\n\\z", "");
+        String scheme = authorities.isPresent() ? TYPE + "s" : TYPE;
+        SortedMap<String, String> data = new TreeMap<>();
+        data.put("type", TYPE);
+        data.put("host", host);
+        data.put("port", Integer.toString(port));
+        data.put("username", Account.DEFAULT);
+        data.put(Password.KEY, plain);
+        data.put("uri", scheme + "://" + Account.DEFAULT + ":" + percentEncoded(plain) + "@" + host + ":" + port);
+        authorities.ifPresent(pem -> data.put("ca.crt", pem));
+        return new Catalog.Secret(data);
+    }
+
+    /** Returns the password in such a Secret. */
+    public static Optional<SecretText> password(Catalog.Secret binding) {
+        return Optional.ofNullable(binding.data().get(Password.KEY))
+                .filter(text -> !text.isBlank())
+                .map(SecretText::of);
+    }
+
+    /** Escapes all that RFC 3986 reserves anywhere. Libraries disagree about the rest, and some read a plus sign as a space. */
+    private static String percentEncoded(String bytes) {
+        StringBuilder encoded = new StringBuilder();
+        for (int i = 0; i < bytes.length(); i++) {
+            char each = bytes.charAt(i);
+            if (each < 0x80 && (Character.isLetterOrDigit(each) || UNRESERVED.indexOf(each) >= 0)) {
+                encoded.append(each);
+            } else {
+                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits((byte) each));
+            }
+        }
+        return encoded.toString();
+    }
+}

@@ -1,0 +1,29 @@
+package com.gomomento.valkey.operator.core.port;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import java.util.Optional;
+
+/**
+ * Writes the two Secrets of {@code spec.password}. Each write can be repeated. An adapter that has this port also fills
+ * {@code ViewDetails.binding} and {@code ViewDetails.ownsPassword}.
+ */
+public interface PasswordPort {
+
+    /**
+     * Creates the Secret {@link Password#generatedSecret} without an owner. If there is one, it stays as it is.
+     *
+     * @param known the password that it gets, a character for each byte. If this is empty, the password is random.
+     */
+    ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known);
+
+    /** Makes the cluster the owner of that Secret, or takes that owner away. It refuses a Secret that the operator did not create. */
+    ActionResult ownPassword(ClusterDeclaration owner, boolean owned);
+
+    /** Creates or changes the Secret {@link Password#bindingSecret}, which the cluster owns. */
+    ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content);
+
+    /** Deletes that Secret, if the cluster owns it. */
+    ActionResult deleteBinding(ClusterDeclaration owner);
+}

@@ -1,0 +1,66 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.PasswordPort;
+import com.gomomento.valkey.operator.kubernetes.cache.Cached;
+import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
+import com.gomomento.valkey.operator.kubernetes.http.Answer;
+import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
+import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
+import com.gomomento.valkey.operator.kubernetes.http.ResourceKind;
+import com.gomomento.valkey.operator.kubernetes.objects.Names;
+import com.gomomento.valkey.operator.kubernetes.objects.OwnedObjects;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the Secret with a generated password, and the Secret for applications. */
+public record PasswordWriter(OwnedWriter writer, Mirror mirror) implements PasswordPort {
+
+    @Override
+    public ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known) {
+        Answer answer = writer.post(
+                ResourceKind.SECRET,
+                owner,
+                owner.key().namespace(),
+                OwnedObjects.generatedPassword(owner, known.orElseGet(InternalSecretWriter::password)));
+        return answer.alreadyExists()
+                ? new ActionResult.AlreadyDone()
+                : OwnedWriter.result(ResourceKind.SECRET, answer);
+    }
+
+    @Override
+    public ActionResult ownPassword(ClusterDeclaration owner, boolean owned) {
+        ObjectName name = Names.generatedPassword(owner.key());
+        Answer answer = writer.fetch(ResourceKind.SECRET, name);
+        if (!answer.successful()) {
+            return answer.asResult();
+        }
+        KubeObject secret = answer.body();
+        boolean owns = Cached.isOwnedBy(secret, owner.uid());
+        if (owns == owned) {
+            return new ActionResult.AlreadyDone();
+        }
+        if (!owns && !OwnedWriter.leftOver(secret)) {
+            return OwnedWriter.foreign(ResourceKind.SECRET, name);
+        }
+        List<Map<String, Object>> owners = owned ? List.of(OwnedObjects.ownerReference(owner)) : List.of();
+        Map<String, Object> metadata =
+                Map.of("uid", secret.uid(), "resourceVersion", secret.resourceVersion(), "ownerReferences", owners);
+        return writer.mergeUnlessOvertaken(ResourceKind.SECRET, name, "", metadata, Map.of());
+    }
+
+    @Override
+    public ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content) {
+        return writer.apply(
+                ResourceKind.SECRET, owner, Names.binding(owner.key()), OwnedObjects.binding(owner, content));
+    }
+
+    @Override
+    public ActionResult deleteBinding(ClusterDeclaration owner) {
+        return new InternalSecretWriter(writer, mirror).delete(owner, Names.binding(owner.key()));
+    }
+}

@@ -1,0 +1,60 @@
+package com.gomomento.valkey.operator.kubernetes.write;
+
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
+import com.gomomento.valkey.operator.core.model.PodIds;
+import com.gomomento.valkey.operator.core.objects.Conventions;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.kubernetes.write.OwnedWriter.Creation;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Keeps a missing ServiceAccount or refused ids from holding up a repair. The rolling update to them then stops, and its message says why. */
+final class PodIdentity {
+
+    /** The API server's error text for a missing ServiceAccount. */
+    private static final String MISSING = "error looking up service account";
+
+    private PodIdentity() {}
+
+    /**
+     * Creates a pod. If Kubernetes refuses the account or the ids in the spec of a cluster that has served, the pod gets those of the other pods, or
+     * the defaults.
+     */
+    static Creation orEarlier(
+            OwnedWriter writer, ClusterDeclaration owner, Function<ClusterDeclaration, Creation> create) {
+        Creation creation = create.apply(owner);
+        DeclarationDetails wanted = owner.details();
+        if (owner.formedAt().isEmpty()) {
+            return creation;
+        }
+        if (PodCreation.refusesIds(creation) && wanted.podIds().isPresent()) {
+            Optional<String> earlier = other(
+                    writer, owner, PodIds.ANNOTATION, wanted.podIds().get().text());
+            return create.apply(owner.withDetails(wanted.withPodIds(earlier.flatMap(PodIds::parse))));
+        }
+        Conventions conventions = wanted.conventions();
+        if (creation instanceof Creation.Failed(ActionResult.Rejected(String words))
+                && words.contains(MISSING)
+                && conventions.serviceAccount().isPresent()) {
+            Optional<String> earlier = other(
+                    writer,
+                    owner,
+                    Conventions.SERVICE_ACCOUNT,
+                    conventions.serviceAccount().get());
+            return create.apply(
+                    owner.withDetails(wanted.withConventions(new Conventions(conventions.common(), earlier))));
+        }
+        return creation;
+    }
+
+    /** Returns a value of this annotation that some pod has in place of the refused one. */
+    private static Optional<String> other(
+            OwnedWriter writer, ClusterDeclaration owner, String annotation, String refused) {
+        return writer.pods(owner).stream()
+                .flatMap(pod -> Stream.ofNullable(pod.annotations().get(annotation)))
+                .filter(value -> !value.equals(refused))
+                .findFirst();
+    }
+}

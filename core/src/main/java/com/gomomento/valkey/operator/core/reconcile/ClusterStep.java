@@ -63,6 +63,7 @@ final class ClusterStep {
     private final Context context;
     private final UrgentFailovers urgent;
     private final NodeWatch nodes;
+    private boolean leads = true;
     private Ledger ledger;
     private Duration spentOnAccess = Duration.ZERO;
     private Instant plannedAt;
@@ -169,8 +170,13 @@ final class ClusterStep {
         return urgent.watchRecorded(cluster.view(), this::observe);
     }
 
-    void handOver(boolean alsoDeletedPods) {
-        urgent.handOver(cluster.view(), alsoDeletedPods);
+    /** Makes this the step of a standby. Call it before the first phase. */
+    void standBy() {
+        leads = false;
+    }
+
+    void handOver() {
+        urgent.handOver(cluster.view(), leads);
     }
 
     /** Asks the servers, but only once in a step. Asking a silent server again would delay its failover. */
@@ -191,7 +197,7 @@ final class ClusterStep {
     }
 
     /** Only the lead stops a former primary, because its last answer is the evidence of lost writes, and only the lead reports them. */
-    void elect(Observation seen, boolean leads) {
+    void elect(Observation seen) {
         if (leads) {
             standalone.ifPresent(StandaloneShard::endSuperseded);
         }

@@ -85,7 +85,7 @@ record Phases(
         ClusterStep step = begun.filter(same -> same.cluster().equals(cluster))
                 .orElseGet(() -> new ClusterStep(this, cluster, chosen.ledger(), now, clock));
         // 4. Hand over. The kubelet is already ending the primary of a deleted pod.
-        step.handOver(true);
+        step.handOver();
         // 5. Observe.
         Observation answers = step.observe();
         Optional<Outcome> tooLate = step.putOff(answers);
@@ -94,7 +94,7 @@ record Phases(
             return tooLate.get();
         }
         // 6. Elect. Clients of a crashed primary wait, and the next phase may take seconds.
-        step.elect(answers, true);
+        step.elect(answers);
         // 7. Keep access. Only a server can judge ACL rules and TLS files.
         Observation observation = step.keepAccess(answers);
         if (rest.hasSeen(cluster, observation, step.now())) {
@@ -147,10 +147,11 @@ record Phases(
         Instant now = clock.instant();
         ClusterStep step =
                 new ClusterStep(this, cluster, ledger.of(cluster.declaration().uid(), now), now, clock);
-        step.handOver(false);
+        step.standBy();
+        step.handOver();
         Observation answers = step.observe();
         return step.putOff(answers).orElseGet(() -> {
-            step.elect(answers, false);
+            step.elect(answers);
             Observation observation = step.withLostNodes(answers);
             Plan plan = step.planFailovers(observation);
             Outcome outcome = step.execute(plan, observation, true);

@@ -56,7 +56,6 @@ public abstract class StepFixture {
     final List<ClusterStatus> published = new ArrayList<>();
     final SortedMap<NodeName, PodView> pods = new TreeMap<>();
     Optional<Credentials> credentials = Optional.empty();
-    OptionalInt minAvailable = OptionalInt.empty();
     KubernetesPort.Snapshot snapshot = present(false);
     ActionResult ofActions = APPLIED;
     ActionResult ofPublish = APPLIED;
@@ -93,7 +92,7 @@ public abstract class StepFixture {
                 credentials,
                 credentials.isPresent(),
                 Optional.empty(),
-                minAvailable);
+                OptionalInt.empty());
         return new KubernetesPort.Present(declaration, catalog, view, Optional.empty());
     }
 

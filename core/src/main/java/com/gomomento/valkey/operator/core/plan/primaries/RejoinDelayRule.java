@@ -21,9 +21,9 @@ import java.util.Optional;
  *
  * <p>Action: lower {@code cluster-node-timeout} on such a primary, which cuts the wait to 0.5 s, and set it back as soon as it serves.
  *
- * <p>Evidence: no member is silent, and the primary sees each slot at its owner, so it has nothing left to learn. In a new
- * cluster it need only be its own shard's owner. Too few primaries
- * have the short time-out to cause an election. A time-out that the user has set is left alone.
+ * <p>Evidence: no member is silent, and the primary sees each slot at its owner, so it has nothing left to learn. In a new cluster it need
+ * only be its own shard's owner. Too few primaries have the short time-out to cause an election. A time-out that the user has set is left
+ * alone.
  *
  * <p>Guard: the node id.
  *
@@ -41,12 +41,14 @@ public final class RejoinDelayRule implements Rule.Repair {
                 : situation.shards().size() / 2;
         room -= situation.live().stream().filter(RejoinDelay.SHORT::isOf).count();
         for (Member member : situation.live()) {
-            if (waitsInVain(member, situation) && (RejoinDelay.SHORT.isOf(member) || room-- > 0)) {
-                change(member, RejoinDelay.USUAL, RejoinDelay.SHORT, draft);
-            } else {
+            boolean isShort = RejoinDelay.SHORT.isOf(member);
+            if (!waitsInVain(member, situation)) {
                 change(member, RejoinDelay.SHORT, RejoinDelay.USUAL, draft);
+            } else if (!isShort && room > 0) {
+                room--;
+                change(member, RejoinDelay.USUAL, RejoinDelay.SHORT, draft);
             }
-            if (RejoinDelay.SHORT.isOf(member)) {
+            if (isShort) {
                 draft.wakeWhenNoticed();
             }
         }

@@ -143,6 +143,9 @@
                 <id>main</id>
                 <configuration>
                   <groups>main</groups>
+                  <environmentVariables>
+                    <VALKEY_OPERATOR_IT_CONFINED>1</VALKEY_OPERATOR_IT_CONFINED>
+                  </environmentVariables>
                 </configuration>
               </execution>
               <execution>

@@ -16,6 +16,7 @@ largeFleet: false
 logLevel: info
 defaultZoneSpread: bestEffort
 watchNamespace: ""
+confinement: false
 moverImage: ""
 moverProxy: ""
 moverNoProxy: ""

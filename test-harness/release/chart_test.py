@@ -13,7 +13,7 @@ from rendering import CHART, DEPLOY, ROOT, RefusedError, Tree, helm, leaves, nes
 
 DEFAULTS = yaml.safe_load((CHART / "values.yaml").read_text())
 PEERS = [{"ipBlock": {"cidr": "10.0.0.1/32"}}]
-ALL_OBJECTS: Tree = {"watchNamespace": "shop", "networkPolicy": {"enabled": True}, "replicaCount": 2,
+ALL_OBJECTS: Tree = {"watchNamespace": "shop", "networkPolicy": {"enabled": True}, "replicaCount": 2, "confinement": True,
                      "monitoring": {"metricsPort": 8080, "rules": True, "podMonitor": {"enabled": True}}}
 
 
@@ -55,6 +55,41 @@ class Defaults(unittest.TestCase):
         described = dict(leaves(shape(json.loads((CHART / "values.schema.json").read_text()))))
         # The last two are for parent charts.
         self.assertEqual({*dict(leaves(DEFAULTS)), "global", "enabled"}, set(described))
+
+
+class Confinement(unittest.TestCase):
+    maxDiff = None
+    POLICY = "ValidatingAdmissionPolicy/valkey-operator-confinement"
+
+    def test_objects_are_those_of_the_manifest(self) -> None:
+        usual = render({})
+        added = {key: item for key, item in without_helm(render({"confinement": True})).items() if key not in usual}
+        self.assertEqual(objects((DEPLOY / "confinement.yaml").read_text()), added)
+
+    def test_it_applies_to_the_account_of_the_release(self) -> None:
+        conditions = render({"confinement": True}, "--namespace=123")[self.POLICY]["spec"]["matchConditions"]
+        self.assertEqual(["request.userInfo.username == 'system:serviceaccount:123:valkey-operator'"],
+                         [condition["expression"] for condition in conditions])
+
+    def test_the_manual_has_each_rule(self) -> None:
+        validations = objects((DEPLOY / "confinement.yaml").read_text())[self.POLICY]["spec"]["validations"]
+        rules = {re.sub("^restricted-.*", "restricted-*", rule["message"].split(":")[0]) for rule in validations}
+        table = (ROOT / "docs/user/SECURITY_MODEL.md").read_text().split("| rule |")[1].split("\n\n")[0]
+        self.assertEqual(rules, {name for row in table.splitlines()[2:] for name in re.findall("`(.+?)`", row.split("|")[1])})
+
+    def test_it_sees_each_write_that_the_roles_allow(self) -> None:
+        """A new right of the operator needs a rule in the policy, or a place in this list."""
+        rendered = render({"confinement": True})
+        operations = {"create": "CREATE", "update": "UPDATE", "patch": "UPDATE", "delete": "DELETE"}
+        allowed = {(group, resource, operations.get(verb, verb))
+                   for role in ("ClusterRole/valkey-operator", "Role/valkey-operator-lease") for rule in rendered[role]["rules"]
+                   for group in rule["apiGroups"] for resource in rule["resources"] for verb in rule["verbs"]
+                   if verb not in ("get", "list", "watch") and "resourceNames" not in rule}
+        seen = {(group, resource, operation) for rule in rendered[self.POLICY]["spec"]["matchConstraints"]["resourceRules"]
+                for group in rule["apiGroups"] for resource in rule["resources"] for operation in rule["operations"]}
+        own = {"valkeynodes", "valkeybackups", "valkeynodes/status", "valkeybackups/status", "valkeyclusters/status", "valkeyconfigs/status"}
+        only_asked_for_by_admission = {"valkeyclusters/finalizers", "endpointslices/restricted"}
+        self.assertEqual(own | only_asked_for_by_admission, {resource for _, resource, _ in allowed - seen})
 
 
 class Options(unittest.TestCase):

@@ -29,6 +29,11 @@ class Release(unittest.TestCase):
         self.assertEqual(6, len(crds))
         self.assertEqual(crds, objects((folder / "crds.yaml").read_text()))
 
+    def test_the_confinement_is_a_file_and_a_part_of_the_chart(self) -> None:
+        folder = self.write()
+        self.assertEqual((DEPLOY / "confinement.yaml").read_text(), (folder / "confinement.yaml").read_text())
+        self.assertEqual(render({"image": IMAGE, "confinement": True}), render({"confinement": True}, chart=next(folder.glob("valkey-*.tgz"))))
+
     def test_the_columns_of_v06_come_first_and_no_other_is_lost(self) -> None:
         folder = self.write()
         usual, old = objects((folder / "crds.yaml").read_text()), objects((folder / "crds-v06-columns.yaml").read_text())

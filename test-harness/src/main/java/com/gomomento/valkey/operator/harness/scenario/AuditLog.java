@@ -40,7 +40,7 @@ public final class AuditLog {
      * @param namespace empty for what is in none
      * @param name empty for lists
      * @param code of the answer
-     * @param forbidden it lacked a right; an admission rule refuses with 403 too, and is not meant
+     * @param forbidden it lacked a right, or the {@link Confinement} refused it; other admission rules refuse with 403 too, and are not meant
      * @param report it writes a sample of utilization, an Event, the status of a ValkeyConfig, or the Lease
      */
     public record Request(
@@ -127,9 +127,10 @@ public final class AuditLog {
                 object.path("name").asText(),
                 event.path("responseStatus").path("code").asInt(),
                 event.path("annotations")
-                        .path("authorization.k8s.io/decision")
-                        .asText()
-                        .equals("forbid"),
+                                .path("authorization.k8s.io/decision")
+                                .asText()
+                                .equals("forbid")
+                        || event.path("responseStatus").path("message").asText().contains(Confinement.REFUSAL),
                 Set.of("events", "leases").contains(object.path("resource").asText())
                         || (object.path("resource").asText().equals("valkeyconfigs") && subresource.equals("status"))
                         || event.path("requestURI").asText().endsWith("fieldManager=valkey-operator-utilization"));

@@ -20,6 +20,7 @@ public final class Bench implements AutoCloseable {
     private final OperatorLog log;
     private final AuditLog audit;
     private final Operator operator;
+    private final Confinement confinement;
     private final Machines machines;
     private final Queue<String> namespaces = new ConcurrentLinkedQueue<>();
 
@@ -31,6 +32,7 @@ public final class Bench implements AutoCloseable {
         this.log = OperatorLog.follow(cluster);
         this.audit = new AuditLog(cluster.auditLog());
         this.operator = new Operator(cluster, client, kubectl, processes);
+        this.confinement = new Confinement(cluster, kubectl);
         this.machines = new Machines(cluster, client, processes);
     }
 
@@ -38,6 +40,9 @@ public final class Bench implements AutoCloseable {
     public static Bench start(LocalCluster cluster) {
         Bench bench = new Bench(cluster);
         bench.operator.install();
+        if (Confinement.ALWAYS) {
+            bench.confinement.impose();
+        }
         return bench;
     }
 
@@ -87,6 +92,11 @@ public final class Bench implements AutoCloseable {
     /** The operator's pods. */
     public Operator operator() {
         return operator;
+    }
+
+    /** The optional admission policy for the operator. */
+    public Confinement confinement() {
+        return confinement;
     }
 
     /** The nodes of Kubernetes and its API server. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One secured cluster goes through all that depends on the version of Kubernetes: the installation, mounted users and
- * certificates, a resize, a failover and a drain. It runs on each version that is tested.
+ * certificates, a resize, a failover and a drain. It runs on each version that is tested, under the policy in
+ * {@code deploy/confinement.yaml}.
  */
 @ScenarioTest
 @DisturbsKubernetes
@@ -34,6 +35,16 @@ class TourIT {
 
     @Test
     void aSecuredClusterLosesNoWrite(Scenario scenario, @TempDir Path folder)
+            throws IOException, GeneralSecurityException {
+        try {
+            scenario.bench().confinement().impose();
+            tourWithItsTransport(scenario, folder);
+        } finally {
+            scenario.bench().confinement().lift();
+        }
+    }
+
+    private static void tourWithItsTransport(Scenario scenario, Path folder)
             throws IOException, GeneralSecurityException {
         // The transports take turns, so that the tour runs with both and costs no further time.
         if (LocalCluster.minorVersion(scenario.bench().client()) != WITH_GLIDE) {

@@ -189,7 +189,7 @@ rules:
     resources: [valkeyclusters, valkeyclusters/scale, valkeybackups]
     verbs: [create, update, patch, delete, deletecollection]
 ---
-# Refuses at kubectl apply what the schema of ValkeyConfig can't. Without it, such a ValkeyConfig makes its clusters Invalid.
+# Refuses at kubectl apply the values of spec.valkey and spec.resources that the schemas can't. Without it, they make clusters Invalid.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -199,7 +199,7 @@ metadata:
 spec:
   matchConstraints:
     resourceRules:
-      - {apiGroups: [valkey.gomomento.com], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [valkeyconfigs]}
+      - {apiGroups: [valkey.gomomento.com], apiVersions: ["*"], operations: [CREATE, UPDATE], resources: [valkeyconfigs, valkeyclusters]}
   matchConditions:
     - {name: spec-changes, expression: oldObject == null || object.spec != oldObject.spec}
   variables:

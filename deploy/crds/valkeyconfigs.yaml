@@ -162,8 +162,8 @@ spec:
                     cpuLimit:
                       type: string
                       description: >-
-                        None makes cpu a request only, so that a server may use what its Kubernetes node has to spare. Such a pod is replaced
-                        for each change of its resources. If it is set neither here nor in a base, it is SameAsRequest.
+                        None makes cpu a request only, so that a server may use what its Kubernetes node has to spare. A change of cpu then
+                        replaces the pods. If it is set neither here nor in a base, it is SameAsRequest.
                       enum: [SameAsRequest, None]
                 overrides:
                   type: object

@@ -17,6 +17,8 @@ logLevel: info
 defaultZoneSpread: bestEffort
 watchNamespace: ""
 confinement: false
+catalog:
+  enabled: false
 moverImage: ""
 moverProxy: ""
 moverNoProxy: ""

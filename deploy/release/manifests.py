@@ -75,7 +75,8 @@ def contents(folder: pathlib.Path, prefix: str) -> dict[str, bytes]:
 def main(target: pathlib.Path, image: str) -> None:
     crds = sorted(DEPLOY.glob("crds/*.yaml"))
     (target / "operator.yaml").write_text(with_image(DEPLOY / "operator.yaml", image))
-    (target / "confinement.yaml").write_text((DEPLOY / "confinement.yaml").read_text())
+    for optional in ("catalog.yaml", "confinement.yaml"):
+        (target / optional).write_text((DEPLOY / optional).read_text())
     (target / "crds.yaml").write_text("---\n".join(crd.read_text() for crd in crds))
     (target / "crds-v06-columns.yaml").write_text("---\n".join(map(with_v06_columns, crds)))
 

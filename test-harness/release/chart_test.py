@@ -14,6 +14,7 @@ from rendering import CHART, DEPLOY, ROOT, RefusedError, Tree, helm, leaves, nes
 DEFAULTS = yaml.safe_load((CHART / "values.yaml").read_text())
 PEERS = [{"ipBlock": {"cidr": "10.0.0.1/32"}}]
 ALL_OBJECTS: Tree = {"watchNamespace": "shop", "networkPolicy": {"enabled": True}, "replicaCount": 2, "confinement": True,
+                     "catalog": {"enabled": True},
                      "monitoring": {"metricsPort": 8080, "rules": True, "podMonitor": {"enabled": True}}}
 
 
@@ -55,6 +56,31 @@ class Defaults(unittest.TestCase):
         described = dict(leaves(shape(json.loads((CHART / "values.schema.json").read_text()))))
         # The last two are for parent charts.
         self.assertEqual({*dict(leaves(DEFAULTS)), "global", "enabled"}, set(described))
+
+
+class Catalog(unittest.TestCase):
+    maxDiff = None
+    MANIFEST = objects((DEPLOY / "catalog.yaml").read_text())
+
+    def test_objects_are_those_of_the_manifest_and_outlive_the_release(self) -> None:
+        usual = render({})
+        added = {key: item for key, item in render({"catalog": {"enabled": True}}).items() if key not in usual}
+        self.assertEqual({key: item["spec"] for key, item in self.MANIFEST.items()}, {key: item["spec"] for key, item in added.items()})
+        self.assertEqual({"keep"}, {item["metadata"]["annotations"]["helm.sh/resource-policy"] for item in added.values()})
+        self.assertEqual("true", added["ValkeyConfig/default"]["metadata"]["annotations"]["valkey.gomomento.com/default"])
+
+    def test_its_roles_are_those_of_the_sample(self) -> None:
+        """Users apply both files, so neither may undo the other."""
+        roles = objects((DEPLOY / "samples/role.yaml").read_text())
+        self.assertEqual(roles, {key: self.MANIFEST[key] for key in roles})
+
+    def test_the_role_application_has_the_rights_of_a_password(self) -> None:
+        role = self.MANIFEST["ValkeyRole/application"]["spec"]
+        rules = [{"allow": "+", "deny": "-"}[rule["access"]] + prefix + rule["name"]
+                 for prefix, field in (("@", "categories"), ("", "commands")) for rule in role[field]]
+        source = next((ROOT / "core/src/main").rglob("Password.java")).read_text()
+        rights = "".join(re.findall('"(.*?)"', source.split("RIGHTS =")[1].split(";")[0]))
+        self.assertEqual([*rules, "~*", "&*"], rights.split())
 
 
 class Confinement(unittest.TestCase):

@@ -29,6 +29,11 @@ class Release(unittest.TestCase):
         self.assertEqual(6, len(crds))
         self.assertEqual(crds, objects((folder / "crds.yaml").read_text()))
 
+    def test_the_catalog_is_a_file_and_a_part_of_the_chart(self) -> None:
+        folder = self.write()
+        self.assertEqual((DEPLOY / "catalog.yaml").read_text(), (folder / "catalog.yaml").read_text())
+        self.assertIn("ValkeyConfig/default", render({"catalog": {"enabled": True}}, chart=next(folder.glob("valkey-*.tgz"))))
+
     def test_the_confinement_is_a_file_and_a_part_of_the_chart(self) -> None:
         folder = self.write()
         self.assertEqual((DEPLOY / "confinement.yaml").read_text(), (folder / "confinement.yaml").read_text())

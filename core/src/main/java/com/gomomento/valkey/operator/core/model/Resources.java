@@ -58,9 +58,14 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
         return cpu.equals(cpuRequest) ? cpu : REQUEST_ONLY + cpuRequest;
     }
 
+    /** True if a text begins with the {@link #cpuNote} of a request without a limit. */
+    public static boolean isRequestOnly(String note) {
+        return note.startsWith(REQUEST_ONLY);
+    }
+
     /** Creates resources from a {@link #cpuNote}. */
     public static Resources noted(String cpuNote, String memory, long memoryBytes, int dataPercent) {
-        return cpuNote.startsWith(REQUEST_ONLY)
+        return isRequestOnly(cpuNote)
                 ? new Resources(NONE, memory, memoryBytes, dataPercent, cpuNote.substring(REQUEST_ONLY.length()))
                 : new Resources(cpuNote, memory, memoryBytes, dataPercent);
     }
@@ -70,7 +75,18 @@ public record Resources(String cpu, String memory, long memoryBytes, int dataPer
         return !memory.equals(NONE);
     }
 
-    /** True if both have a limit. Only such pods are resized in place, because a resize must keep a pod's class of service. */
+    /** True if the operator resizes such a pod in place. A resize must keep a pod's class of service, so the pod must ask for CPU and memory. */
+    public boolean isResizable() {
+        return limitsMemory() && !cpuRequest.equals(NONE);
+    }
+
+    /** True if a pod with these resources can get the {@code other} ones in place. A request for CPU changes only together with its limit. */
+    public boolean resizesTo(Resources other) {
+        return (limitsBoth() && other.limitsBoth())
+                || (isResizable() && other.isResizable() && cpuNote().equals(other.cpuNote()));
+    }
+
+    /** True if both have a limit. */
     public boolean limitsBoth() {
         return limitsMemory() && !cpu.equals(NONE);
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param name the pod
  * @param uid {@code metadata.uid}
  * @param version {@code metadata.resourceVersion} as it was seen. A pod that has changed since then is left alone.
- * @param cpu Kubernetes quantity
+ * @param cpu Kubernetes quantity; {@code 0} for a pod without a CPU limit, whose request then stays
  * @param memory Kubernetes quantity
  */
 public record ResizePod(NodeName name, String uid, String version, String cpu, String memory) implements Action {

@@ -6,6 +6,7 @@ import com.gomomento.valkey.operator.core.observe.PodDetails;
 import com.gomomento.valkey.operator.core.observe.PodView.Delay;
 import com.gomomento.valkey.operator.core.observe.PodView.Limits;
 import com.gomomento.valkey.operator.core.observe.PodView.Sizing;
+import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import java.math.BigDecimal;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads the CPU and memory limits of a running server, and the progress of an in-place resize. */
 public final class ServerLimitsReader {
@@ -24,8 +26,13 @@ public final class ServerLimitsReader {
     /** Returns the sizes; empty if the kubelet does not tell what is in force, as before Kubernetes 1.33. */
     static Optional<Sizing> read(KubeObject pod) {
         KubeObject status = pod.at("status");
-        Optional<Limits> asked = limits(PodReader.container(pod.at("spec"), "containers"));
-        Optional<Limits> inForce = limits(PodReader.container(status, "containerStatuses"));
+        // Only a pod that was made with a request for CPU may lack the limit.
+        boolean mayLackCpu = Resources.isRequestOnly(pod.annotations().getOrDefault(Markers.RESOURCES, ""));
+        Predicate<Limits> whole = limits -> mayLackCpu || limits.cpuMillis() > 0;
+        Optional<Limits> asked =
+                limits(PodReader.container(pod.at("spec"), "containers")).filter(whole);
+        Optional<Limits> inForce =
+                limits(PodReader.container(status, "containerStatuses")).filter(whole);
         return asked.isPresent() && inForce.isPresent()
                 ? Optional.of(new Sizing(asked.get(), inForce.get(), delay(status)))
                 : Optional.empty();
@@ -66,8 +73,8 @@ public final class ServerLimitsReader {
     }
 
     private static Optional<Limits> limits(KubeObject container) {
-        return amount(container, "cpu")
-                .flatMap(cpu -> amount(container, "memory").map(memory -> ServerConfig.limits(cpu, memory)));
+        String cpu = amount(container, "cpu").orElse(Resources.NONE);
+        return amount(container, "memory").map(memory -> ServerConfig.limits(cpu, memory));
     }
 
     private static Optional<Delay> delay(KubeObject status) {

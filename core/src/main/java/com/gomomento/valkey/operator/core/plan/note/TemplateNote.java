@@ -70,8 +70,8 @@ public final class TemplateNote {
         return Fingerprint.of(parts.toArray(String[]::new));
     }
 
-    /** A request without a limit is another size than both, and its spelling does not count either. */
-    private static String cpu(Resources resources) {
+    /** Returns the CPU as {@link #of} takes it. A request without a limit is another size than a request with one. */
+    public static String cpu(Resources resources) {
         return resources.cpu().equals(resources.cpuRequest())
                 ? resources.cpu()
                 : "at least " + amount(resources.cpuRequest());

@@ -71,9 +71,10 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
     static Optional<String> refusalOfRoom(PodView pod, Situation situation) {
         Optional<Resources> resources = ServerConfig.resources(pod);
         if (resources
-                .map(made -> !made.limitsBoth() && pod.sizing().isEmpty())
+                .map(made -> !made.isResizable() && pod.sizing().isEmpty())
                 .orElse(pod.annotations().containsKey(Markers.ADOPTED))) {
-            return Optional.of("the operator resizes only pods that it created with limits for both cpu and memory");
+            return Optional.of(
+                    "the operator resizes only pods that it created with both resources.cpu and resources.memory");
         }
         return pod.sizing().isEmpty()
                 ? Optional.of("this Kubernetes can't resize a running pod")
@@ -81,12 +82,13 @@ record MemberSize(Member member, PodView pod, Sizing sizing, Situation situation
                         pod, ownCpu(pod, made), Long.toString(FullSyncMemory.noted(pod)), situation));
     }
 
-    /** Asks for more CPU as well, unless the Kubernetes node has none to spare. */
+    /** Asks for more CPU as well, unless the pod has no limit or the Kubernetes node has none to spare. */
     private void resizeForCopy(Resources made, String memory) {
         String own = ownCpu(pod, made);
         long cpu = ServerConfig.limits(own, memory).cpuMillis();
         String more = CPU_FOR_COPIES + "m";
-        boolean faster = cpu < CPU_FOR_COPIES
+        boolean faster = cpu > 0
+                && cpu < CPU_FOR_COPIES
                 && InPlaceResize.refusal(pod, more, memory, situation).isEmpty();
         String asked = faster ? more : own;
         if (InPlaceResize.refusal(pod, asked, memory, situation).isEmpty()) {

@@ -129,7 +129,7 @@ public final class ResizeRule implements Rule.Repair {
         }
         Resources made = limits.get().made();
         // A pod whose limits somebody else has set can borrow memory, too. Its note records its own size.
-        boolean lacksNote = !made.limitsBoth()
+        boolean lacksNote = !made.isResizable()
                 && FullSyncMemory.noted(pod) > 0
                 && SizeNote.of(pod).isEmpty();
         if (pod.sizing().isEmpty() || lacksNote) {

@@ -3,7 +3,6 @@ package com.gomomento.valkey.operator.core.plan.server;
 import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.NodeName;
-import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
 import com.gomomento.valkey.operator.core.model.ShardId;
 import com.gomomento.valkey.operator.core.observe.KubernetesView;
@@ -97,12 +96,11 @@ public final class Templates {
         ServerSpec wanted = specOf(pod.shard()).server();
         return !isCurrent(pod.name())
                 && pod.sizing().isPresent()
-                && wanted.resources().limitsBoth()
                 && ServerConfig.resources(pod)
-                        .filter(Resources::limitsBoth)
+                        .filter(made -> made.resizesTo(wanted.resources()))
                         .map(made -> TemplateNote.of(
                                 wanted.image(),
-                                made.cpu(),
+                                TemplateNote.cpu(made),
                                 made.memory(),
                                 spec.placement(),
                                 wanted.exporter(),

@@ -212,10 +212,12 @@ public final class Goal {
                                         .count()
                                 == 1
                         && truth.owned(Kind.SECRET, uid).stream()
-                                        .filter(secret -> !(secret.content() instanceof Content.MoverLogin))
+                                        .filter(secret -> !(secret.content() instanceof Content.MoverLogin
+                                                || secret.content() instanceof Content.Passwords))
                                         .count()
                                 == 2
-                        && truth.owned(Kind.DISRUPTION_BUDGET, uid).size() == 1;
+                        && truth.owned(Kind.DISRUPTION_BUDGET, uid).size()
+                                == (cluster.cluster().spec().data().own().managedBudget() ? 1 : 0);
         return whole
                 ? Optional.empty()
                 : Optional.of("a Service, ConfigMap, Secret or PodDisruptionBudget is missing or surplus");

@@ -1,13 +1,17 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
 import com.gomomento.valkey.operator.sim.kubernetes.Stored;
 import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
 
 /**
  * S14: an operator writes only the status of ValkeyClusters and objects that a ValkeyCluster owns. It may take or delete those that an
  * earlier cluster of the same name has left. It creates no other objects, except
- * ValkeyBackups, which {@link Retention} guards, and claims, which {@link VolumesKept} guards.
+ * ValkeyBackups, which {@link Retention} guards, and claims, which {@link VolumesKept} guards. A generated password may lack an owner,
+ * as claims do, and only its owner is ever changed.
  */
 public final class Ownership extends Invariant {
 
@@ -26,6 +30,15 @@ public final class Ownership extends Invariant {
                             .allMatch(cluster ->
                                     cluster.key().name().equals(after.claim().cluster())),
                     "an operator gave " + after.key() + " to a cluster of another name");
+            return;
+        }
+        if (truth().clusters().stream()
+                .anyMatch(cluster -> isGeneratedPassword(before, cluster)
+                        && isOwnOrNobodys(before, cluster)
+                        && isOwnOrNobodys(after, cluster))) {
+            check(
+                    verb != WriteListener.Verb.DELETE && before.content().equals(after.content()),
+                    "an operator changed or deleted " + before.key());
             return;
         }
         if (before.owner().isEmpty()
@@ -54,5 +67,14 @@ public final class Ownership extends Invariant {
             check(before.owner().isPresent(), "an operator wrote to " + before.key() + ", which no cluster owns");
         }
         check(after.owner().equals(before.owner()), "an operator changed the owner of " + before.key());
+    }
+
+    private static boolean isGeneratedPassword(Stored object, Stored cluster) {
+        ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
+        return object.key().equals(ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(key)));
+    }
+
+    private static boolean isOwnOrNobodys(Stored object, Stored cluster) {
+        return object.owner().isEmpty() || object.ownedBy(cluster.uid());
     }
 }

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.check;
 
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.AclFile;
@@ -12,6 +14,7 @@ import com.gomomento.valkey.operator.sim.valkey.Acl;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,17 +40,25 @@ public final class UsersInForce extends Invariant {
                     .flatMap(config ->
                             ((Content.Config) config.content()).config().acl())
                     .orElse(List.of());
+            Optional<Password> password = cluster.cluster().spec().data().own().password();
+            Optional<String> ofPassword = password.flatMap(asked -> WorkingPassword.gap(truth, cluster, asked));
+            if (ofPassword.isPresent()) {
+                return ofPassword;
+            }
             Set<String> wanted = Optional.of(Stream.concat(shared.stream(), cluster.cluster().spec().acl().stream())
                             .toList())
-                    .filter(users -> !users.isEmpty())
+                    .filter(users -> !users.isEmpty() || password.isPresent())
                     .map(users -> users.stream()
                             .flatMap(user -> logins(user, truth).map(login -> user.username() + " " + login))
                             .collect(Collectors.toSet()))
                     .orElse(Set.of("default nopass"));
             for (Roster.Instance process : truth.roster().existing(cluster.uid())) {
                 Acl acl = process.server().acl();
+                Set<String> logins = new TreeSet<>(acl.logins());
+                // The connections of spec.password outlive their password, so S38 looks only at who can connect.
+                logins.removeIf(login -> password.isPresent() && login.startsWith(Account.DEFAULT + " "));
                 if (truth.podStays(process)
-                        && !(acl.logins().equals(wanted) && acl.list().changeable())) {
+                        && !(logins.equals(wanted) && acl.list().changeable())) {
                     return Optional.of(process + " lets in " + acl.logins() + " in place of " + wanted);
                 }
                 if (truth.podStays(process) && acl.hasEditByHand()) {

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a ValkeyCluster says of backups, of its first data, and of volumes.
+ * What a ValkeyCluster says of backups, of its first data and of volumes, and its {@link OwnFields}.
  *
  * @param backup {@code spec.backup}
  * @param bootstrap {@code spec.bootstrap}
@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param storage {@code spec.storage}
  * @param skipped the PersistentVolumeClaims without which the user lets shards go on
  * @param annotations further requests, such as for a restore
+ * @param own its overrides and its password
  */
 public record DataSpec(
         Optional<BackupSpec> backup,
@@ -30,7 +31,9 @@ public record DataSpec(
         int retries,
         Optional<Storage> storage,
         List<String> skipped,
-        Map<String, String> annotations) {
+        Map<String, String> annotations,
+        OwnFields own) {
+
     /** The cluster begins empty, and has no backups and no volumes. */
     public static final DataSpec NONE = new DataSpec(Optional.empty(), Optional.empty(), 0);
 
@@ -38,6 +41,17 @@ public record DataSpec(
     public DataSpec {
         skipped = List.copyOf(skipped);
         annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+    }
+
+    /** Creates that of a cluster without overrides and without a password. */
+    public DataSpec(
+            Optional<BackupSpec> backup,
+            Optional<Bootstrap> bootstrap,
+            int retries,
+            Optional<Storage> storage,
+            List<String> skipped,
+            Map<String, String> annotations) {
+        this(backup, bootstrap, retries, storage, skipped, annotations, OwnFields.NONE);
     }
 
     /** Creates that of a cluster without further annotations. */
@@ -57,34 +71,34 @@ public record DataSpec(
 
     /** Returns a copy with another {@code spec.backup}, if it has one. */
     public DataSpec withBackup(UnaryOperator<BackupSpec> how) {
-        return new DataSpec(backup.map(how), bootstrap, retries, storage, skipped, annotations);
+        return new DataSpec(backup.map(how), bootstrap, retries, storage, skipped, annotations, own);
     }
 
     /** Returns a copy with another {@code spec.bootstrap}. */
     public DataSpec with(Bootstrap other) {
-        return new DataSpec(backup, Optional.of(other), retries, storage, skipped, annotations);
+        return new DataSpec(backup, Optional.of(other), retries, storage, skipped, annotations, own);
     }
 
     /** Returns a copy without {@code spec.bootstrap}. */
     public DataSpec withoutBootstrap() {
-        return new DataSpec(backup, Optional.empty(), retries, storage, skipped, annotations);
+        return new DataSpec(backup, Optional.empty(), retries, storage, skipped, annotations, own);
     }
 
     /** Returns a copy with another value of an annotation. An empty text removes it. */
     public DataSpec annotated(String name, String value) {
         Map<String, String> next = new TreeMap<>(annotations);
         next.compute(name, (_, _) -> value.isEmpty() ? null : value);
-        return new DataSpec(backup, bootstrap, retries, storage, skipped, next);
+        return new DataSpec(backup, bootstrap, retries, storage, skipped, next, own);
     }
 
     /** Returns a copy that asks for one more attempt. */
     public DataSpec retried() {
-        return new DataSpec(backup, bootstrap, retries + 1, storage, skipped, annotations);
+        return new DataSpec(backup, bootstrap, retries + 1, storage, skipped, annotations, own);
     }
 
     /** Returns a copy with another {@code spec.storage}. */
     public DataSpec withStorage(Optional<Storage> other) {
-        return new DataSpec(backup, bootstrap, retries, other, skipped, annotations);
+        return new DataSpec(backup, bootstrap, retries, other, skipped, annotations, own);
     }
 
     /** Returns a copy that skips these claims, too. */
@@ -95,7 +109,13 @@ public record DataSpec(
                 retries,
                 storage,
                 Stream.concat(skipped.stream(), claims.stream()).distinct().toList(),
-                annotations);
+                annotations,
+                own);
+    }
+
+    /** Returns a copy with other {@link OwnFields}. */
+    public DataSpec with(OwnFields other) {
+        return new DataSpec(backup, bootstrap, retries, storage, skipped, annotations, other);
     }
 
     /** True if lost slots are to come back without their keys. */
@@ -112,7 +132,7 @@ public record DataSpec(
         if (!skipped.isEmpty()) {
             requests.put(Markers.PREFIX + "skip-volumes", String.join(",", skipped));
         }
-        return cluster.withDetails(cluster.details()
+        return cluster.withDetails(own.addTo(cluster.details())
                         .withBackup(backup)
                         .withBootstrap(bootstrap)
                         .withStorage(storage))

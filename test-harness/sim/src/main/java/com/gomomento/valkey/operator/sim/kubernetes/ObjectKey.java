@@ -1,6 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.backup.MoverUser;
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.NodeName;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -52,6 +53,11 @@ public record ObjectKey(Kind kind, String namespace, String name) implements Com
     /** Returns the key of the Secret that this pod of a mover mounts. */
     public static ObjectKey loginOf(ObjectKey mover) {
         return new ObjectKey(Kind.SECRET, mover.namespace(), mover.name());
+    }
+
+    /** Returns the key of a cluster's Secret for applications. */
+    public static ObjectKey binding(ClusterKey cluster) {
+        return new ObjectKey(Kind.SECRET, cluster.namespace(), Password.bindingSecret(cluster));
     }
 
     static ObjectKey mover(ClusterKey cluster, MoverUser user) {

@@ -1,5 +1,7 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.DefaultConfig;
+import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.observe.NodeRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
 public final class Restores {
 
     private final ApiServer api;
-    private final Map<String, String> notes = new HashMap<>();
+    private final Map<String, Map<String, String>> notes = new HashMap<>();
     private final Set<String> copies = new HashSet<>();
 
     Restores(ApiServer api) {
@@ -40,7 +42,7 @@ public final class Restores {
         };
         if (api.create(object.key(), Optional.empty(), content) instanceof Reply.Found(Stored copy)) {
             copies.add(copy.uid());
-            note(object).ifPresent(text -> notes.put(copy.uid(), text));
+            notes.put(copy.uid(), new HashMap<>(notes.getOrDefault(object.uid(), Map.of())));
         }
     }
 
@@ -59,10 +61,18 @@ public final class Restores {
     }
 
     Optional<String> note(Stored object) {
-        return Optional.ofNullable(notes.get(object.uid()));
+        return annotation(object, ClusterNote.ANNOTATION);
     }
 
-    void note(String uid, String text) {
-        notes.put(uid, text);
+    Optional<String> choice(Stored cluster) {
+        return annotation(cluster, DefaultConfig.CHOICE);
+    }
+
+    private Optional<String> annotation(Stored object, String name) {
+        return Optional.ofNullable(notes.getOrDefault(object.uid(), Map.of()).get(name));
+    }
+
+    void annotate(String uid, String name, String text) {
+        notes.computeIfAbsent(uid, _ -> new HashMap<>()).put(name, text);
     }
 }

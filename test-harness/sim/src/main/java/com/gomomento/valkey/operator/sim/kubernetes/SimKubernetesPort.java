@@ -29,6 +29,7 @@ import com.gomomento.valkey.operator.core.port.KubernetesPort.Gone;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Present;
 import com.gomomento.valkey.operator.core.port.KubernetesPort.Snapshot;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
+import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.core.port.RolloutPort;
 import com.gomomento.valkey.operator.core.port.VolumePort;
 import com.gomomento.valkey.operator.core.rollout.Hold;
@@ -63,6 +64,7 @@ public final class SimKubernetesPort implements KubernetesPort {
     private final FailoverPolicy failover;
     private final SimBackupPort backups;
     private final SimVolumePort volumes;
+    private final SimPasswordPort passwords;
     private final ReaderImage readerImage;
     private final Optional<SimObjectPort> objects;
     private final Optional<SharedChanges> shared;
@@ -89,6 +91,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         this.runner = new ActionRunner(client, mirror);
         this.backups = new SimBackupPort(client, mirror);
         this.volumes = new SimVolumePort(client, mirror);
+        this.passwords = new SimPasswordPort(api, client, mirror, new OwnedWriter(client, mirror));
         this.readerImage = api.readerImage();
         this.shared = api.sharedChanges();
         this.objects = api.restores().map(restores -> new SimObjectPort(api, client, mirror, restores));
@@ -100,7 +103,7 @@ public final class SimKubernetesPort implements KubernetesPort {
         mirror.get(ObjectKey.cluster(key)).ifPresent(cluster -> fetchLatePods(key, cluster));
         return mirror.get(ObjectKey.cluster(key))
                 .<Snapshot>map(cluster -> objects.isPresent()
-                        ? objects.get().observe(cluster, () -> present(key, cluster))
+                        ? objects.get().observe(cluster, read -> present(key, read))
                         : present(key, cluster))
                 .orElseGet(Gone::new);
     }
@@ -189,6 +192,11 @@ public final class SimKubernetesPort implements KubernetesPort {
     }
 
     @Override
+    public Optional<PasswordPort> passwords() {
+        return Optional.of(passwords);
+    }
+
+    @Override
     public Optional<KubeletPort> kubelets() {
         return Optional.of(kubelets);
     }
@@ -249,11 +257,20 @@ public final class SimKubernetesPort implements KubernetesPort {
         if (mirror.watches(Kind.CLAIM)) {
             view = view.withVolumes(volumes.view(declaration)).withReaderImage(readerImage.name());
         }
+        view = view.withDetails(passwords.addTo(view.details(), declaration).withTakenServices(takenServices(cluster)));
         return new Present(
                 declaration,
                 Hold.catalog(declaration, mirror.catalog(), cluster.cluster().status()),
                 view.withSurroundings(nodes.surroundings()),
                 cluster.cluster().status());
+    }
+
+    private static List<String> takenServices(Stored cluster) {
+        DataSpec data = cluster.cluster().spec().data();
+        String name = cluster.key().name();
+        return data.own().besideChart() && data.bootstrap().isPresent()
+                ? List.of(name, name + "-primary", name + "-replicas")
+                : List.of();
     }
 
     /** Returns those of these objects by which clients find a cluster. */

@@ -1,11 +1,14 @@
 package com.gomomento.valkey.operator.sim.kubernetes;
 
+import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.ClusterMode;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.objects.ClusterNote;
 import com.gomomento.valkey.operator.core.objects.Leftover;
+import com.gomomento.valkey.operator.core.objects.Marks;
 import com.gomomento.valkey.operator.core.objects.ObjectRef;
 import com.gomomento.valkey.operator.core.objects.ObjectView;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -14,6 +17,7 @@ import com.gomomento.valkey.operator.core.plan.ObjectAction;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.KubernetesPort;
 import com.gomomento.valkey.operator.core.port.ObjectPort;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -21,8 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The leftovers of an earlier cluster, and the notes for a later one, as one operator reads and writes them. Labels are not modelled. */
@@ -54,7 +59,7 @@ final class SimObjectPort implements ObjectPort {
     }
 
     /** Returns the cluster with its leftovers. As in the real adapter, a blank cluster's objects are listed before {@code rest} is asked. */
-    KubernetesPort.Snapshot observe(Stored cluster, Supplier<KubernetesPort.Present> rest) {
+    KubernetesPort.Snapshot observe(Stored cluster, Function<Stored, KubernetesPort.Present> rest) {
         ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
         Optional<ClusterNote> note = note(cluster);
         boolean blank = config(key, cluster).isEmpty()
@@ -73,21 +78,67 @@ final class SimObjectPort implements ObjectPort {
             }
             leftovers = leftovers(key, listed.stream());
         }
-        KubernetesPort.Present present = rest.get();
+        KubernetesPort.Present present = rest.apply(asDecoded(cluster));
         Map<String, String> requests = new TreeMap<>(present.declaration().requests());
         restores.note(cluster).ifPresent(text -> requests.put(ClusterNote.ANNOTATION, text));
+        restores.choice(cluster).ifPresent(name -> requests.put(DefaultConfig.CHOICE, name));
         ObjectView view = new ObjectView(
                 cluster.createdAt(),
                 Optional.empty(),
                 config(key, cluster).map(object -> new ObjectView.Config(ref(object), note(object))),
-                List.of(),
+                mirror
+                        .get(ObjectKey.budget(key))
+                        .filter(budget ->
+                                budget.ownedBy(cluster.uid()) && !own(cluster).managedBudget())
+                        .map(budget -> new ObjectView.Marked(ref(budget), Marks.NONE))
+                        .stream()
+                        .toList(),
                 blank,
                 leftovers);
         return new KubernetesPort.Present(
                 present.declaration().withRequests(requests),
-                present.catalog(),
+                withDefault(present.catalog(), cluster),
                 present.view().withObjects(view),
                 present.published());
+    }
+
+    private static OwnFields own(Stored cluster) {
+        return cluster.cluster().spec().data().own();
+    }
+
+    /** Returns the cluster with the {@code configRef} that an adapter reads. If the user has written none, that is the noted one. */
+    private Stored asDecoded(Stored cluster) {
+        Content.Cluster content = cluster.cluster();
+        Content.Spec spec = content.spec();
+        if (!own(cluster).defaultConfig().equals(Optional.of(spec.config()))) {
+            return cluster;
+        }
+        Content.Spec read = new Content.Spec(
+                restores.choice(cluster).orElse(""),
+                spec.shards(),
+                spec.replicasPerShard(),
+                spec.podAnnotations(),
+                spec.paused(),
+                spec.reach(),
+                spec.data());
+        return cluster.at(
+                cluster.version(),
+                cluster.deadline(),
+                new Content.Cluster(read, content.generation(), content.formedAt(), content.status()));
+    }
+
+    private Catalog withDefault(Catalog catalog, Stored cluster) {
+        if (own(cluster).defaultConfig().isEmpty() || restores.choice(cluster).isPresent()) {
+            return catalog;
+        }
+        SortedMap<String, Catalog.Entry<Catalog.Config>> configs = new TreeMap<>(catalog.configs());
+        configs.computeIfPresent(
+                own(cluster).defaultConfig().get(),
+                (_, entry) -> entry instanceof Catalog.Usable<Catalog.Config>(var config)
+                        ? new Catalog.Usable<>(
+                                config.withDetails(config.details().withDefaultSince(Optional.of(Instant.EPOCH))))
+                        : entry);
+        return new Catalog(configs, catalog.images(), catalog.roles(), catalog.secrets(), catalog.tenant());
     }
 
     private Optional<Stored> config(ClusterKey key, Stored cluster) {
@@ -101,6 +152,7 @@ final class SimObjectPort implements ObjectPort {
     private List<Leftover> leftovers(ClusterKey key, Stream<Stored> objects) {
         return objects.filter(object -> object.owner().isEmpty()
                         && !object.terminating()
+                        && object.key().namespace().equals(key.namespace())
                         && object.key().name().startsWith(key.name()))
                 .map(object -> new Leftover(ref(object), object.createdAt(), content(object)))
                 .toList();
@@ -154,9 +206,10 @@ final class SimObjectPort implements ObjectPort {
         return switch (action) {
             case ObjectAction.Mark mark ->
                 OwnedWriter.result(client.write(cluster.key(), () -> {
-                    restores.note(
-                            mark.object().uid(),
-                            mark.change().annotations().firstEntry().getValue().orElseThrow());
+                    mark.change()
+                            .annotations()
+                            .forEach((name, text) ->
+                                    restores.annotate(mark.object().uid(), name, text.orElseThrow()));
                     return api.get(cluster.key())
                             .<Reply>map(Reply.Found::new)
                             .orElseGet(() -> new Reply.NotFound(cluster.key() + " is gone"));

@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
  */
 final class Memory {
 
+    /** What a server without a CPU limit gets from its Kubernetes node. */
+    private static final long UNLIMITED_CPU_MILLIS = 1_000;
+
     /** Code, stacks and tables of a server without data. */
     private static final long PROCESS_BYTES = 8 << 20;
 
@@ -164,7 +167,7 @@ final class Memory {
 
     /** The server and its child share the container's CPU. The child gets at least half of it, and never more than a whole one. */
     private long cpuForCopy() {
-        long all = Math.max(1, limits.cpuMillis());
+        long all = limits.cpuMillis() == 0 ? UNLIMITED_CPU_MILLIS : limits.cpuMillis();
         long served = busy() ? workload.writesPerSecond() / WRITES_A_MILLI : 0;
         return Math.min(WHOLE_CPU, Math.max(all - served, (all + 1) / 2));
     }

@@ -31,10 +31,12 @@ public enum Trait {
     /** The operators have a Lease. Without it, they all act. */
     LEASE,
     /** With a Lease, the clock of each operator runs at its own speed, from half to twice the right one. */
-    CLOCKS_DRIFT;
+    CLOCKS_DRIFT,
+    /** Clusters have a password and overrides, which change. They take the default ValkeyConfig, and an old chart has their names at first. */
+    ONE_OBJECT;
 
-    /** The traits of the Lease, which every kind of world takes from its seed. */
-    static final Set<Trait> OF_LEASE = Set.of(LEASE, CLOCKS_DRIFT);
+    /** The traits that every kind of world takes from its seed. */
+    static final Set<Trait> OF_SEED = Set.of(LEASE, CLOCKS_DRIFT, ONE_OBJECT);
 
     /** Returns the traits of a scenario that names none. The ranges keep each seed the world that it was when a trait was added. */
     static Set<Trait> of(long seed) {
@@ -65,6 +67,9 @@ public enum Trait {
             if (seed % 5 == 1) {
                 traits.add(CLOCKS_DRIFT);
             }
+        }
+        if (seed >= 10_000_000 && seed % 3 == 0) {
+            traits.add(ONE_OBJECT);
         }
         return traits;
     }

@@ -60,6 +60,7 @@ final class World {
     private final Optional<Backups> backups;
     private final Optional<Volumes> volumes;
     private final Optional<SimLease> lease;
+    private final OneObjectUsers owners = new OneObjectUsers(this);
     private boolean calm;
     private List<Sidecar> sidecars = List.of();
     private Optional<Exporter> exporter = Optional.empty();
@@ -85,7 +86,7 @@ final class World {
         if (scenario.has(Trait.WAIT_FOR_KUBERNETES)) {
             api.failover(new FailoverPolicy(FailoverPolicy.OnNodeLoss.WAIT_FOR_KUBERNETES, Optional.empty()));
         }
-        if (scenario.has(Trait.NOTES)) {
+        if (scenario.has(Trait.NOTES) || scenario.has(Trait.ONE_OBJECT)) {
             api.installRestores();
         }
         if (scenario.has(Happening.Kind.TIGHT_QUOTA)) {
@@ -231,6 +232,7 @@ final class World {
             api.create(ObjectKey.catalog(Kind.CONFIG, config(version)), configOf(version, firstInputs()));
         }
         backups.ifPresent(present -> present.users().begin());
+        owners.begin();
         scenario.clusters().forEach(this::ask);
         operators.forEach(OperatorHost::start);
         clients.forEach(Clients::start);
@@ -259,6 +261,7 @@ final class World {
                 Restrictions.NONE,
                 ConfigDetails.NONE
                         .withRollout(RolloutScenarios.LIMITS)
+                        .withOverrides(Optional.of(OneObjectUsers.ALLOWED))
                         .withSidecars(Optional.of(inputs.sidecars()).filter(all -> !all.isEmpty()))));
     }
 
@@ -292,8 +295,10 @@ final class World {
                                 new TreeMap<>(),
                                 false,
                                 plan.reach(),
-                                backups.map(present -> present.users().dataFor(plan))
-                                        .orElse(plan.data())),
+                                owners.addTo(
+                                        backups.map(present -> present.users().dataFor(plan))
+                                                .orElse(plan.data()),
+                                        plan)),
                         1,
                         Optional.empty(),
                         Optional.empty()));

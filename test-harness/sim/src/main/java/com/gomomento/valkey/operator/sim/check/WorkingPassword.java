@@ -1,0 +1,85 @@
+package com.gomomento.valkey.operator.sim.check;
+
+import com.gomomento.valkey.operator.core.access.Account;
+import com.gomomento.valkey.operator.core.access.Binding;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.volume.Storage;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * S38: without a fault, the Secret for applications gets a new password only when each primary accepts it. In the end, it has the
+ * password of the spec, which is the only one of the user {@code default}.
+ */
+public final class WorkingPassword extends Invariant {
+
+    /** Checks the world that {@code truth} shows. */
+    public WorkingPassword(Truth truth) {
+        super("S38 Working password", truth);
+    }
+
+    @Override
+    public void wrote(WriteListener.Verb verb, Stored before, Stored after) {
+        boolean isBinding = after.content() instanceof Content.Passwords
+                && !after.key().namespace().isEmpty();
+        if (!isBinding
+                || verb != WriteListener.Verb.UPDATE
+                || after.owner().isEmpty()
+                || password(before).equals(password(after))
+                || !truth().faults().areOver()) {
+            return;
+        }
+        for (Roster.Instance process : truth().roster().existing(after.owner().get())) {
+            if (truth().podStays(process)
+                    && !process.server().serves().isEmpty()
+                    && process.server().acl().servesClients()) {
+                check(
+                        process.server().acl().admits(Account.DEFAULT, password(after)),
+                        process + " refuses the password in " + after.key());
+            }
+        }
+    }
+
+    /** Returns what is wrong with the password of a cluster that has {@code spec.password}. */
+    static Optional<String> gap(Truth truth, Stored cluster, Password asked) {
+        ClusterKey key = new ClusterKey(cluster.key().namespace(), cluster.key().name());
+        Optional<Stored> source =
+                truth.api().get(ObjectKey.catalog(Kind.SECRET, asked.source(key).name()));
+        Optional<SecretText> wanted = source.map(WorkingPassword::password);
+        if (wanted.isEmpty()
+                || !truth.api()
+                        .get(ObjectKey.binding(key))
+                        .map(WorkingPassword::password)
+                        .equals(wanted)) {
+            return Optional.of("the Secret for applications of " + key + " lacks the password of the spec");
+        }
+        boolean retained = cluster.cluster()
+                .spec()
+                .data()
+                .storage()
+                .filter(storage -> storage.whenDeleted() == Storage.WhenDeleted.RETAIN)
+                .isPresent();
+        if (asked.secretRef().isEmpty() && source.orElseThrow().ownedBy(cluster.uid()) == retained) {
+            return Optional.of("the generated password of " + key + " and its volumes would not be deleted together");
+        }
+        List<String> logins = List.of("on", "#" + wanted.get().sha256Hex());
+        return truth.roster().existing(cluster.uid()).stream()
+                .filter(process -> truth.podStays(process)
+                        && process.server().acl().list().accounts().stream()
+                                .noneMatch(user -> user.name().equals(Account.DEFAULT)
+                                        && user.logins().equals(logins)))
+                .findFirst()
+                .map(process -> process + " has other passwords for the user default than that of the spec");
+    }
+
+    private static SecretText password(Stored secret) {
+        return Binding.password(((Content.Passwords) secret.content()).secret()).orElseThrow();
+    }
+}

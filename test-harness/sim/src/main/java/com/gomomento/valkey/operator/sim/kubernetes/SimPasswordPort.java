@@ -1,0 +1,66 @@
+package com.gomomento.valkey.operator.sim.kubernetes;
+
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.ViewDetails;
+import com.gomomento.valkey.operator.core.port.ActionResult;
+import com.gomomento.valkey.operator.core.port.PasswordPort;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The two Secrets of {@code spec.password}. The generated one is in the catalog, as the Secrets of users are. */
+record SimPasswordPort(ApiServer api, ApiClient client, Mirror mirror, OwnedWriter writer) implements PasswordPort {
+
+    private static ObjectKey generated(ClusterDeclaration owner) {
+        return ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(owner.key()));
+    }
+
+    ViewDetails addTo(ViewDetails details, ClusterDeclaration owner) {
+        return details.withBinding(own(ObjectKey.binding(owner.key()), owner)
+                        .map(secret -> ((Content.Passwords) secret.content()).secret()))
+                .withOwnsPassword(own(generated(owner), owner).isPresent());
+    }
+
+    private Optional<Stored> own(ObjectKey key, ClusterDeclaration owner) {
+        return mirror.get(key).filter(secret -> secret.ownedBy(owner.uid()));
+    }
+
+    @Override
+    public ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known) {
+        String password = known.map(SecretText::reveal)
+                .orElseGet(() -> "password-" + client.dice().next());
+        Content content = new Content.Passwords(new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, password))));
+        Reply reply = client.create(generated(owner), Optional.empty(), content);
+        return reply instanceof Reply.AlreadyExists ? new ActionResult.AlreadyDone() : OwnedWriter.result(reply);
+    }
+
+    @Override
+    public ActionResult ownPassword(ClusterDeclaration owner, boolean owned) {
+        ObjectKey key = generated(owner);
+        Optional<String> uid = owned ? Optional.of(owner.uid()) : Optional.empty();
+        return writer.afterConditional(
+                key,
+                client.write(
+                        key,
+                        () -> api.get(key)
+                                .map(there -> there.owner().isEmpty() || there.ownedBy(owner.uid())
+                                        ? api.replace(there, uid, there.content())
+                                        : new Reply.Forbidden(key + " belongs to somebody else"))
+                                .orElseGet(() -> new Reply.NotFound(key + " is gone"))));
+    }
+
+    @Override
+    public ActionResult writeBinding(ClusterDeclaration owner, Catalog.Secret content) {
+        return writer.apply(owner, ObjectKey.binding(owner.key()), new Content.Passwords(content));
+    }
+
+    @Override
+    public ActionResult deleteBinding(ClusterDeclaration owner) {
+        return own(ObjectKey.binding(owner.key()), owner)
+                .map(secret -> writer.delete(owner, secret.key(), secret.uid(), 0))
+                .orElseGet(ActionResult.AlreadyDone::new);
+    }
+}

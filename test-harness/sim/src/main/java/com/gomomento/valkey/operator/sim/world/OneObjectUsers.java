@@ -1,0 +1,163 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import com.gomomento.valkey.operator.core.declare.AllowedOverrides;
+import com.gomomento.valkey.operator.core.declare.Catalog;
+import com.gomomento.valkey.operator.core.declare.Overrides;
+import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.declare.UserDeclaration;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.CpuLimit;
+import com.gomomento.valkey.operator.sim.Dice;
+import com.gomomento.valkey.operator.sim.check.Secrecy;
+import com.gomomento.valkey.operator.sim.check.WorkingPassword;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.OwnFields;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Users who have only a ValkeyCluster, in worlds with {@link Trait#ONE_OBJECT}. They change its overrides and its password, and leave a chart. */
+final class OneObjectUsers {
+
+    static final AllowedOverrides ALLOWED = new AllowedOverrides(Optional.of("1"), Optional.empty(), List.of("*"));
+
+    private static final int CHANGES = 3;
+
+    /** The grace period ends within a world's time limit, and outlasts most of its faults. */
+    private static final long GRACE_SECONDS = 60;
+
+    private final World world;
+    private final Map<ClusterKey, OwnFields> asked = new HashMap<>();
+
+    OneObjectUsers(World world) {
+        this.world = world;
+    }
+
+    /** Plans all changes. They have dice of their own, so that the rest of the world draws what it would draw without them. */
+    void begin() {
+        Scenario scenario = world.scenario();
+        if (!scenario.has(Trait.ONE_OBJECT)) {
+            return;
+        }
+        world.invariants().add(new WorkingPassword(world.truth()));
+        Dice dice = new Dice(scenario.seed() ^ 0x0b1ec7);
+        Password password = new Password(Optional.empty(), dice.chance(750) ? GRACE_SECONDS : 0);
+        for (Scenario.ClusterPlan plan : scenario.clusters()) {
+            boolean moves = plan.data().bootstrap().isPresent();
+            asked.put(
+                    plan.key(),
+                    new OwnFields(
+                            Optional.of(World.config(plan.version())),
+                            Overrides.NONE,
+                            Optional.of(password),
+                            true,
+                            moves));
+            if (moves) {
+                uninstallChart(plan.key());
+            }
+        }
+        for (int i = 0; i < CHANGES; i++) {
+            ClusterKey cluster = dice.pick(scenario.clusters()).key();
+            Dice own = dice.split();
+            world.timeline().after(dice.between(0, Math.max(1, scenario.healMillis() - 1)), () -> change(cluster, own));
+        }
+    }
+
+    /** Returns the spec with which a cluster is created, or created again from Git. */
+    DataSpec addTo(DataSpec data, Scenario.ClusterPlan plan) {
+        return data.with(asked.getOrDefault(plan.key(), data.own()));
+    }
+
+    private void uninstallChart(ClusterKey cluster) {
+        boolean arrived = world.api()
+                .get(ObjectKey.cluster(cluster))
+                .flatMap(stored -> stored.cluster().status())
+                .flatMap(status -> status.details().fill())
+                .filter(fill -> !fill.isUnfinished())
+                .isPresent();
+        if (arrived) {
+            edit(cluster, "uninstalls the old chart of", OwnFields::withoutChart);
+        } else {
+            world.timeline().after(2_000, () -> uninstallChart(cluster));
+        }
+    }
+
+    private void change(ClusterKey cluster, Dice dice) {
+        OwnFields now = Objects.requireNonNull(asked.get(cluster));
+        Password password = now.password().orElseThrow();
+        switch (dice.below(8)) {
+            case 0 ->
+                override(
+                        cluster,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of("timeout", Integer.toString(3_600 + dice.below(9))));
+            case 1 -> override(cluster, Optional.of(dice.pick(List.of("250m", "750m"))), Optional.empty(), Map.of());
+            case 2 -> override(cluster, Optional.empty(), Optional.of(CpuLimit.NONE), Map.of("tcp-backlog", "499"));
+            case 3 -> {
+                override(cluster, Optional.of("64"), Optional.empty(), Map.of());
+                long left = world.scenario().healMillis() - world.timeline().nowMillis();
+                world.timeline()
+                        .after(
+                                Math.min(left, dice.between(500, 20_000)),
+                                () -> edit(cluster, "removes the overrides of", own -> own.with(Overrides.NONE)));
+            }
+            case 4 -> writePassword(password.source(cluster).name(), dice);
+            case 5 -> {
+                String name = "own-" + cluster.name();
+                writePassword(name, dice);
+                Optional<UserDeclaration.SecretKey> other = password.secretRef().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(new UserDeclaration.SecretKey(name, Password.KEY));
+                edit(
+                        cluster,
+                        "names another password for",
+                        own -> own.with(new Password(other, password.gracePeriodSeconds())));
+            }
+            case 6 -> delete(ObjectKey.binding(cluster));
+            default -> delete(ObjectKey.catalog(Kind.SECRET, Password.generatedSecret(cluster)));
+        }
+    }
+
+    private void override(
+            ClusterKey cluster, Optional<String> cpu, Optional<CpuLimit> limit, Map<String, String> directives) {
+        Overrides overrides = new Overrides(cpu, Optional.empty(), limit, new TreeMap<>(directives));
+        edit(cluster, "asks for " + overrides + " in", own -> own.with(overrides));
+    }
+
+    private void writePassword(String secret, Dice dice) {
+        ObjectKey key = ObjectKey.catalog(Kind.SECRET, secret);
+        Content content = new Content.Passwords(
+                new Catalog.Secret(new TreeMap<>(Map.of(Password.KEY, Secrecy.MARK + dice.next()))));
+        world.trace().tell("user", "writes a password to " + key);
+        world.api()
+                .get(key)
+                .ifPresentOrElse(
+                        there -> world.api().change(key, there.uid(), _ -> content),
+                        () -> world.api().create(key, content));
+    }
+
+    private void delete(ObjectKey secret) {
+        world.trace().tell("user", "deletes " + secret);
+        world.api().delete(secret, 0);
+    }
+
+    private void edit(ClusterKey cluster, String what, UnaryOperator<OwnFields> how) {
+        OwnFields own = how.apply(Objects.requireNonNull(asked.get(cluster)));
+        asked.put(cluster, own);
+        world.trace().tell("user", what + " " + cluster.name());
+        world.api()
+                .get(ObjectKey.cluster(cluster))
+                .ifPresent(stored -> world.api().change(stored.key(), stored.uid(), content -> {
+                    Content.Cluster now = (Content.Cluster) content;
+                    return now.withSpec(now.spec().with(now.spec().data().with(own)));
+                }));
+    }
+}

@@ -85,6 +85,7 @@ ensure_python_clients() {
 prepare_tools_of_tests() {
     ensure_packages gcc gcc libc6-dev # for a module of the servers
     ensure_modules
+    ensure_helm
     if has_conda; then ensure_data_tools; fi
 }
 
@@ -139,6 +140,8 @@ export_facts() {
     export VALKEY_OPERATOR_IT_REPOSITORY=$ROOT
     VALKEY_OPERATOR_IT_RELEASED=$(released_image_folder) # with a commit appended, it has image.tar and deploy
     export VALKEY_OPERATOR_IT_RELEASED
+    ensure_helm
+    export VALKEY_OPERATOR_IT_HELM=$HELM
     export_server_roots
 }
 

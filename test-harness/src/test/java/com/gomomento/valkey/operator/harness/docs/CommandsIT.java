@@ -129,11 +129,13 @@ class CommandsIT {
     @Test
     void manifestsOnPagesApply(Scenario scenario) throws IOException {
         int applied = 0;
-        for (String page :
-                Pages.all().stream().filter(name -> !Guide.isGuide(name)).toList()) {
+        for (String page : Pages.all().stream()
+                .filter(name -> !Guide.isGuide(name) && !name.equals(MigrateIT.PAGE))
+                .toList()) {
             for (Pages.Block block : Pages.blocks(page, "yaml")) {
-                // This instance has no cert-manager. "./dev bench tls" runs its example.
+                // This instance has no Prometheus operator and no cert-manager, whose example "./dev bench tls" runs.
                 if (block.commands().contains("apiVersion:")
+                        && !block.commands().contains("monitoring.coreos.com/")
                         && !block.commands().contains("cert-manager.io/")) {
                     Path file = folder.resolve("manifest-" + applied + ".yaml");
                     // The namespace that examples name does not exist here.
@@ -156,7 +158,8 @@ class CommandsIT {
     private static List<Pages.Block> blocks() {
         return Stream.concat(Stream.of("docs/user/START.md", "README.md"), Pages.all().stream())
                 .distinct()
-                .filter(page -> !DataPagesIT.PAGES.contains(page) && !Guide.isGuide(page))
+                .filter(page ->
+                        !DataPagesIT.PAGES.contains(page) && !page.equals(MigrateIT.PAGE) && !Guide.isGuide(page))
                 .flatMap(page -> Pages.blocks(page).stream())
                 .toList();
     }

@@ -1,0 +1,9 @@
+image:
+  tag: 8.1.1
+# With standalone, there are no replicas.
+architecture: replication
+auth:
+  # If it is empty, the installation draws a password.
+  password: ""
+replica:
+  replicaCount: 1

@@ -1,0 +1,4 @@
+apiVersion: v2
+name: valkey
+description: A stand-in for tests, with the names, labels, ports and Secret of the official Valkey chart without replicas.
+version: 0.0.1

@@ -1,0 +1,208 @@
+package com.gomomento.valkey.operator.harness.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.gomomento.valkey.operator.harness.scenario.LeavesOperatorAlone;
+import com.gomomento.valkey.operator.harness.scenario.Patience;
+import com.gomomento.valkey.operator.harness.scenario.Scenario;
+import com.gomomento.valkey.operator.harness.scenario.ScenarioTest;
+import com.gomomento.valkey.operator.harness.scenario.ValkeyClusterHandle;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the page "Migrate from a Helm chart" with real Helm, while clients write to the old address. */
+@ScenarioTest
+@LeavesOperatorAlone
+class MigrateIT {
+    static final String PAGE = "docs/user/MIGRATE.md";
+
+    private static final String KEEP = "Keep the address";
+    private static final String ALIAS = "Keep the address as an alias";
+    private static final String NEW_ADDRESS = "Move to a new address";
+    private static final String DELETE = "Delete the cluster";
+    private static final String BITNAMI = "bitnami-valkey";
+    private static final String NO_REPLICAS = "--set architecture=standalone";
+    private static final String PRIMARY = "shop-valkey-primary";
+
+    /** The longest pause that a move may cause. */
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** A client with this time-out waits in the old server's pause until that server ends. */
+    private static final Duration PATIENT = Duration.ofMinutes(5);
+
+    private static final Duration HASTY = Duration.ofSeconds(1);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @Test
+    void bitnamisChartKeepsItsAddressAndItsPassword(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install(BITNAMI);
+        String password = move.password("shop-valkey", "valkey-password");
+        String ip = move.clusterIp(PRIMARY);
+        String replicasIp = move.clusterIp("shop-valkey-replicas");
+
+        // The second client stands for a DNS cache that never forgets.
+        try (OldClient byName = OldClient.start(move.host(PRIMARY), password, PATIENT);
+                OldClient byIp = OldClient.start(ip, password, HASTY)) {
+            move.follow(KEEP, 1, 2, 3, 4);
+
+            assertMoved("Bitnami's chart", scenario.handle("shop-valkey"), password, byName, byIp);
+        }
+        assertThat(move.clusterIp("shop-valkey-replicas")).isEqualTo(replicasIp);
+        assertThat(move.password("shop-valkey", "valkey-password")).isEqualTo(password);
+        move.run("helm list -n default -o json", "[]");
+    }
+
+    @Test
+    void theOfficialChartKeepsItsAddressAsAnAlias(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install("official-valkey");
+        String password = move.password("shop-valkey-auth", "default-password");
+
+        try (OldClient byName = OldClient.start(move.host("shop-valkey"), password, PATIENT);
+                OldClient byIp = OldClient.start(move.clusterIp("shop-valkey"), password, HASTY)) {
+            move.follow(ALIAS, 1, 2, 3);
+
+            assertMoved("the official chart", scenario.handle("store"), password, byName, byIp);
+        }
+        move.follow(ALIAS, 4);
+        // This chart has other objects than those in the output that the page shows.
+        for (String command : Migration.commands(KEEP, 4)) {
+            move.run(command, "");
+        }
+        move.run("getent hosts " + move.host("shop-valkey"), move.clusterIp("store-primary"));
+        assertThat(move.password("shop-valkey-auth", "default-password")).isEqualTo(password);
+    }
+
+    @Test
+    void anApplicationMovesToANewAddress(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install(BITNAMI, NO_REPLICAS);
+        move.run("kubectl apply -n default -f " + Migration.CHARTS.resolve("application.yaml"), "created");
+
+        try (OldClient client =
+                OldClient.start(move.host(PRIMARY), move.password("shop-valkey", "valkey-password"), PATIENT)) {
+            move.follow(NEW_ADDRESS, 1, 2, 3, 4);
+
+            assertNothingLost(client, move.clusterIp("orders-primary"), move.password("orders-app", "password"));
+        }
+        // The old server is gone, so only the cluster can give this answer.
+        move.run(
+                "until kubectl logs deployment/storefront -n default --tail=1 | grep ^order; do sleep 1; done",
+                "order");
+        scenario.handle("orders").awaitState("Active", LIMIT);
+    }
+
+    @Test
+    void goingBackBeforeTheServicesAreDeletedLosesNothing(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install(BITNAMI, NO_REPLICAS);
+        String password = move.password("shop-valkey", "valkey-password");
+
+        try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
+            move.follow(KEEP, 1, 2);
+            move.follow(DELETE);
+            client.awaitWrites();
+
+            move.follow(KEEP, 2);
+            String cutOver = Migration.commands(KEEP, 3).getFirst();
+            move.run(cutOver.replaceFirst("&& +kubectl delete service .*", ""), "condition met");
+            scenario.handle("shop-valkey").awaitMessage(PRIMARY + " belongs to somebody else", LIMIT);
+            move.follow(DELETE);
+            move.follow("End the pause");
+
+            client.awaitWrites();
+            assertNothingLost(client, move.clusterIp(PRIMARY), password);
+        }
+    }
+
+    @Test
+    void theReleaseComesBackWithItsDataFromTheCutOver(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install(BITNAMI, NO_REPLICAS);
+        String password = move.password("shop-valkey", "valkey-password");
+
+        try (OldClient client = OldClient.start(move.host(PRIMARY), password, HASTY)) {
+            move.follow(KEEP, 1, 2);
+            List<String> before = client.acknowledged();
+            move.follow(KEEP, 3);
+            move.follow(DELETE);
+            move.follow("Bring back the release");
+
+            move.run("kubectl rollout status statefulset/" + PRIMARY + " -n default", "");
+            client.awaitWrites();
+            assertThat(Migration.members(move.clusterIp(PRIMARY), password, client.key()))
+                    .containsAll(before);
+        }
+    }
+
+    @Test
+    void aClusterWithTheReleasesNameGetsNoPod(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.install("official-valkey");
+
+        ValkeyClusterHandle cluster = scenario.handle("shop").create(importFrom(move.host("shop-valkey"), move));
+
+        cluster.awaitMessage("Service shop-valkey ", LIMIT);
+        move.run("kubectl get pods -n default -l app.kubernetes.io/managed-by=valkey-operator", "No resources found");
+    }
+
+    @Test
+    void aClusterDoesNotImportFromItself(Scenario scenario, @TempDir Path folder) {
+        Migration move = new Migration(scenario, folder);
+        ValkeyClusterHandle cluster = scenario.handle("loop").create(importFrom(move.host("loop-primary"), move));
+        cluster.awaitMessage("names Service loop-primary, which would lead to this cluster", LIMIT);
+        Patience.until(
+                LIMIT, "the pod to have an address", () -> !cluster.addresses().isEmpty());
+
+        cluster.patch(importFrom(cluster.addresses().getFirst(), move));
+
+        cluster.awaitMessage("of this cluster, and a cluster can't import from itself", LIMIT);
+    }
+
+    private static Map<String, Object> importFrom(String host, Migration move) {
+        return Map.of(
+                "configRef",
+                move.config(),
+                "mode",
+                "Standalone",
+                "bootstrap",
+                Map.of("import", Map.of("address", host + ":6379")));
+    }
+
+    /** Asks the new primary at its pod's address, so that no old server can answer. */
+    private static void assertMoved(String chart, ValkeyClusterHandle cluster, String password, OldClient... clients)
+            throws IOException {
+        String primary = cluster.livePods().stream()
+                .filter(pod -> "primary".equals(pod.getMetadata().getLabels().get("valkey.gomomento.com/role")))
+                .map(pod -> pod.getStatus().getPodIP())
+                .findFirst()
+                .orElseThrow();
+        for (OldClient client : clients) {
+            client.awaitWrites();
+            assertNothingLost(client, primary, password);
+            System.out.printf(
+                    "The move of %s paused %s for %d ms.%n",
+                    chart, client.key(), client.longestPause().toMillis());
+        }
+        assertThat(clients)
+                .allSatisfy(client ->
+                        assertThat(client.longestPause()).as(client.key()).isLessThanOrEqualTo(PAUSE));
+    }
+
+    private static void assertNothingLost(OldClient client, String server, String password) throws IOException {
+        List<String> acknowledged = client.acknowledged();
+        assertThat(Migration.members(server, password, client.key())).containsAll(acknowledged);
+    }
+}

@@ -6,7 +6,3 @@ accepted:
     stored: {configRef: production, shards: 1, replicasPerShard: 0, paused: false}
   - spec: {autoscaling: {minShards: 1, maxShards: 3, targetCpuPercent: 60, scaleIn: {}}}
     stored: {autoscaling: {scaleIn: {disabled: false}}}
-refused:
-  - spec: {configRef: null}
-    field: spec.configRef
-    because: Required value

@@ -9,7 +9,7 @@ accepted:
 refused:
   - spec: {password: {}, acl: [{username: default}]}
     field: spec.password
-    because: acl has that user, too
+    because: password is for the user default, but acl has that user, too; remove one of them
   - spec: {password: {secretRef: {key: password}}}
     field: spec.password.secretRef.name
     because: Required value

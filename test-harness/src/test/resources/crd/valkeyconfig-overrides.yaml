@@ -8,7 +8,7 @@ accepted:
 refused:
   - spec: {overrides: {maxMemory: 8GB}}
     field: spec.overrides.maxMemory
-    because: allowed is a quantity such as 8Gi
+    because: maxMemory is '8GB', allowed is a quantity such as 8Gi
   - spec: {overrides: {directives: ["maxmemory*"]}}
     field: spec.overrides.directives[0]
     because: should match

@@ -35,14 +35,13 @@ public record AllowedOverrides(Optional<String> maxCpu, Optional<String> maxMemo
         asked.memory().ifPresent(memory -> checkAmount("memory", memory, "maxMemory", maxMemory, config, problems));
         if (asked.cpuLimit().isPresent() && maxCpu.isEmpty()) {
             problems.add(refusal(
-                    "spec.resources.cpuLimit is " + asked.cpuLimit().get().word(), config, "set overrides.maxCpu"));
+                    "spec.resources.cpuLimit is " + asked.cpuLimit().get().word(), config, "maxCpu"));
         }
         Set<String> allowed = directives.stream().map(Directive::nameOf).collect(Collectors.toSet());
         List<String> refused =
                 names.stream().filter(name -> !allowed.contains(name)).toList();
         if (!refused.isEmpty() && !allowed.contains("*")) {
-            problems.add(refusal(
-                    "spec.valkey sets '" + String.join("', '", refused) + "'", config, "extend overrides.directives"));
+            problems.add(refusal("spec.valkey sets '" + String.join("', '", refused) + "'", config, "directives"));
         }
     }
 
@@ -50,7 +49,7 @@ public record AllowedOverrides(Optional<String> maxCpu, Optional<String> maxMemo
             String field, String value, String limit, Optional<String> most, String config, Problems problems) {
         String asked = "spec.resources." + field + " is '" + AccessRules.printable(value) + "'";
         if (most.isEmpty()) {
-            problems.add(refusal(asked, config, "set overrides." + limit));
+            problems.add(refusal(asked, config, limit));
             return;
         }
         Optional<BigDecimal> cap = Quantity.parse(most.get());
@@ -66,9 +65,9 @@ public record AllowedOverrides(Optional<String> maxCpu, Optional<String> maxMemo
         }
     }
 
-    private static String refusal(String asked, String config, String remedy) {
+    private static String refusal(String asked, String config, String field) {
         return asked + ", but " + config
-                + " does not allow that; remove it, or ask an administrator of the Kubernetes cluster to " + remedy
-                + " there";
+                + " does not allow that; remove it, or ask an administrator of the Kubernetes cluster to allow it in overrides."
+                + field + " there";
     }
 }

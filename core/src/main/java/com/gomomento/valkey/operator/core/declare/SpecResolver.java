@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.MemoryBudget;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.PodOptions;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.ServerSpec;
@@ -175,7 +176,7 @@ public final class SpecResolver {
             problems.add("spec.replicasPerShard is " + declaration.replicasPerShard() + ", allowed is 0 or more");
         }
         declaration.details().conventions().faults().forEach(problems::add);
-        declaration.details().podIds().ifPresent(ids -> ids.faults().forEach(problems::add));
+        declaration.details().podIds().ifPresent(ids -> ids.byField().forEach(this::checkId));
         long annotated = declaration.podAnnotations().entrySet().stream()
                 .mapToLong(entry ->
                         (long) entry.getKey().length() + entry.getValue().length())
@@ -189,6 +190,13 @@ public final class SpecResolver {
                 problems.add("spec.podAnnotations has '" + annotation + "', but the prefix " + RESERVED_PREFIX
                         + " is reserved for the operator");
             }
+        }
+    }
+
+    private void checkId(String field, long id) {
+        if (!PodIds.isAllowed(id)) {
+            problems.add("spec.securityContext." + field + " is " + id
+                    + ", allowed is 1 to 2147483647, because no pod may run as root");
         }
     }
 

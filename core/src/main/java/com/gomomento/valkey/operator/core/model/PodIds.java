@@ -1,6 +1,5 @@
 package com.gomomento.valkey.operator.core.model;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,13 +26,14 @@ public record PodIds(long runAsUser, long runAsGroup, long fsGroup) {
         return new TreeMap<>(Map.of("runAsUser", runAsUser, "runAsGroup", runAsGroup, "fsGroup", fsGroup));
     }
 
-    /** Returns a sentence for each id that can't be used. */
-    public List<String> faults() {
-        return byField().entrySet().stream()
-                .filter(id -> id.getValue() < 1 || id.getValue() > Integer.MAX_VALUE)
-                .map(id -> "spec.securityContext." + id.getKey() + " is " + id.getValue()
-                        + ", allowed is 1 to 2147483647, because no pod may run as root")
-                .toList();
+    /** True if Kubernetes takes this id, and it is not that of root. */
+    public static boolean isAllowed(long id) {
+        return id >= 1 && id <= Integer.MAX_VALUE;
+    }
+
+    /** True if all three ids are allowed. */
+    public boolean isUsable() {
+        return isAllowed(runAsUser) && isAllowed(runAsGroup) && isAllowed(fsGroup);
     }
 
     /** Returns the three ids, separated by colons. */
@@ -48,6 +48,6 @@ public record PodIds(long runAsUser, long runAsGroup, long fsGroup) {
             return Optional.empty();
         }
         return Optional.of(new PodIds(Long.parseLong(ids[0]), Long.parseLong(ids[1]), Long.parseLong(ids[2])))
-                .filter(parsed -> parsed.faults().isEmpty());
+                .filter(PodIds::isUsable);
     }
 }

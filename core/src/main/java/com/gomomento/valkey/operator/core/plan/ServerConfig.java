@@ -197,6 +197,11 @@ public final class ServerConfig {
         replicaBuffer(users, leftByData(resources, maxmemory)).ifPresent(limit -> directives.put(BUFFER_LIMIT, limit));
         if (spec.reach().isStandalone()) {
             directives.putAll(STANDALONE);
+            if (spec.server().version().compareTo(V9_0) < 0) {
+                // Valkey 8 drops to one database after any included file while the shared valkey.conf says
+                // cluster-enabled yes.
+                directives.put("databases", users.getOrDefault("databases", "16"));
+            }
             if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {
                 directives.put(PING_PERIOD, "1");
             }

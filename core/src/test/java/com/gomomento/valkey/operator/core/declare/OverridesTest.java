@@ -52,8 +52,8 @@ class OverridesTest {
 
         assertThat(given.sentence())
                 .contains(
-                        "spec.resources.cpu is '100m', but ValkeyConfig 'production' does not allow that; remove it, or ask an administrator of the Kubernetes cluster to set overrides.maxCpu there",
-                        "to set overrides.maxMemory there",
+                        "spec.resources.cpu is '100m', but ValkeyConfig 'production' does not allow that; remove it, or ask an administrator of the Kubernetes cluster to allow it in overrides.maxCpu there",
+                        "to allow it in overrides.maxMemory there",
                         "spec.valkey sets 'hz', but");
     }
 

@@ -270,7 +270,7 @@ public final class PodTemplate {
 
     /** Returns the ids of {@code spec.securityContext}. Lost pods are replaced while the spec is invalid, too, but never as root. */
     public static Optional<PodIds> askedIds(ClusterDeclaration owner) {
-        return owner.details().podIds().filter(ids -> ids.faults().isEmpty());
+        return owner.details().podIds().filter(PodIds::isUsable);
     }
 
     /** Returns the user and the groups of a pod; empty if the platform chooses them. */

@@ -43,7 +43,7 @@ class MessagesTest {
 
     /** Files of {@code core} whose texts are no messages: keys of actions, lines of the ACL file and the log, and what CONFIGURATION.md has. */
     private static final Pattern OTHER_FILES = Pattern.compile(
-            "(KubernetesAction|ClientAction|ValkeyAction|ResizePod|AccessFile|ExporterLogins|PasswordHistory|DirectiveTable|Defaults|Spelling|Syntax|V06Errors|NextSteps|ExternalStatus)\\.java:.*");
+            "(KubernetesAction|ClientAction|ValkeyAction|ResizePod|AccessFile|Password|ExporterLogins|PasswordHistory|DirectiveTable|Defaults|Spelling|Syntax|V06Errors|NextSteps|ExternalStatus)\\.java:.*");
 
     /** Other texts that are no messages: words of the server that the operator looks for, keys, and parts of a message. */
     private static final Set<String> OTHER_TEXTS = Set.of(

@@ -147,6 +147,30 @@ class MigrateIT {
     }
 
     @Test
+    void aReleaseWithValkeyInItsNameKeepsItsAddress(Scenario scenario, @TempDir Path folder)
+            throws IOException, InterruptedException {
+        Migration move = new Migration(scenario, folder);
+        move.installAs("shop-valkey", BITNAMI, NO_REPLICAS);
+        String password = move.password("shop-valkey", "valkey-password");
+        ValkeyClusterHandle cluster = scenario.handle("shop-valkey");
+        try (OldClient client = OldClient.start(move.host(PRIMARY), password, PATIENT)) {
+            move.follow(KEEP, 1);
+            move.run("kubectl apply -f shop-valkey.yaml", "created");
+            cluster.awaitMessage("no pod is created, because Service shop-valkey-headless ", LIMIT);
+
+            move.follow("The cluster has the release's name");
+            move.run(Migration.commands(KEEP, 2).getLast(), "condition met");
+            move.follow(KEEP, 3);
+            for (String command : Migration.commands(KEEP, 4)) {
+                move.run(command.replace("=shop", "=shop-valkey"), "deleted");
+            }
+
+            cluster.awaitState("Active", LIMIT);
+            assertMoved("a release with the cluster's name", cluster, password, client);
+        }
+    }
+
+    @Test
     void aClusterWithTheReleasesNameGetsNoPod(Scenario scenario, @TempDir Path folder)
             throws IOException, InterruptedException {
         Migration move = new Migration(scenario, folder);

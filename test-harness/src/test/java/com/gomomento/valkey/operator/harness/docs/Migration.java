@@ -38,7 +38,14 @@ final class Migration {
 
     /** Installs a stand-in as the release shop. */
     void install(String chart, String... options) throws IOException, InterruptedException {
-        run("helm install shop " + CHARTS.resolve(chart) + " -n default --wait " + String.join(" ", options), "");
+        installAs("shop", chart, options);
+    }
+
+    void installAs(String release, String chart, String... options) throws IOException, InterruptedException {
+        run(
+                "helm install " + release + " " + CHARTS.resolve(chart) + " -n default --wait "
+                        + String.join(" ", options),
+                "");
     }
 
     /** Follows these steps of a section, or the whole section if it has no steps. */

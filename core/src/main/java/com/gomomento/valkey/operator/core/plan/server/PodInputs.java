@@ -84,7 +84,7 @@ public record PodInputs(
                 declaration.restartAt().filter(cluster.now()::isAfter),
                 new VolumeFit(declaration.details().storage(), cluster),
                 declaration.details().conventions().usable().serviceAccount(),
-                declaration.details().podIds().filter(ids -> ids.faults().isEmpty()));
+                declaration.details().podIds().filter(PodIds::isUsable));
     }
 
     /** True if a member has the image, resources and placement of the spec. A member without a pod will have them. */

@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
-import com.gomomento.valkey.operator.sim.check.WorkingPassword;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -46,7 +45,6 @@ final class OneObjectUsers {
         if (!scenario.has(Trait.ONE_OBJECT)) {
             return;
         }
-        world.invariants().add(new WorkingPassword(world.truth()));
         Dice dice = new Dice(scenario.seed() ^ 0x0b1ec7);
         Password password = new Password(Optional.empty(), dice.chance(750) ? GRACE_SECONDS : 0);
         for (Scenario.ClusterPlan plan : scenario.clusters()) {

@@ -18,6 +18,7 @@ import com.gomomento.valkey.operator.sim.check.Invariants;
 import com.gomomento.valkey.operator.sim.check.OneLead;
 import com.gomomento.valkey.operator.sim.check.Roster;
 import com.gomomento.valkey.operator.sim.check.Truth;
+import com.gomomento.valkey.operator.sim.check.WorkingPassword;
 import com.gomomento.valkey.operator.sim.kubernetes.ApiServer;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
 import com.gomomento.valkey.operator.sim.kubernetes.Kind;
@@ -98,6 +99,9 @@ final class World {
         this.lease = scenario.has(Trait.LEASE) ? Optional.of(new SimLease()) : Optional.empty();
         this.invariants = new Invariants(truth, lease.isPresent() || (scenario.operators() == 1 && !joined));
         lease.ifPresent(shared -> invariants.add(new OneLead(truth, shared)));
+        if (scenario.has(Trait.ONE_OBJECT)) {
+            invariants.add(new WorkingPassword(truth));
+        }
         api.listen(truth.faults()::heard);
         api.listen(this::tellOfPods);
         api.listen(new UserFaults(this)::heard);

@@ -1,0 +1,111 @@
+package com.gomomento.valkey.operator.sim.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.gomomento.valkey.operator.core.access.Binding;
+import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.observe.ClientObject;
+import com.gomomento.valkey.operator.sim.kubernetes.Content;
+import com.gomomento.valkey.operator.sim.kubernetes.DataSpec;
+import com.gomomento.valkey.operator.sim.kubernetes.Kind;
+import com.gomomento.valkey.operator.sim.kubernetes.ObjectKey;
+import com.gomomento.valkey.operator.sim.kubernetes.OwnFields;
+import com.gomomento.valkey.operator.sim.kubernetes.Stored;
+import com.gomomento.valkey.operator.sim.kubernetes.WriteListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters that have a password and overrides, and no ValkeyConfig of their own. */
+class OneObjectTest {
+    private static final ClusterKey CACHE = new ClusterKey("shop", "cache");
+
+    private static World world(String words) {
+        return new World(Scenarios.read(words), false);
+    }
+
+    private static void passed(World world) {
+        Course.run(world).violation().ifPresent(violation -> {
+            throw violation;
+        });
+    }
+
+    private static Stored cluster(World world) {
+        return world.api().get(ObjectKey.cluster(CACHE)).orElseThrow();
+    }
+
+    /** The replica must follow, and the data must arrive, before the user can delete the chart's Services. */
+    @ParameterizedTest
+    @ValueSource(strings = {"standalone", "shards=2"})
+    void aClusterTakesTheNamesOfAChartAfterItsImport(String shape) {
+        World world = world(
+                "seed=3 heal=60000 ONE_OBJECT cluster=cache replicas=1 " + shape + " backups=EMPTY bootstrap=import");
+        List<ObjectKey> tooEarly = new ArrayList<>();
+        world.api().listen(change -> {
+            Content content = change.object().content();
+            boolean isService = content instanceof Content.Service
+                    || content instanceof Content.ForClients(ClientObject.Service _, var _);
+            DataSpec data = isService ? cluster(world).cluster().spec().data() : DataSpec.NONE;
+            if (data.own().besideChart() && data.bootstrap().isPresent()) {
+                tooEarly.add(change.object().key());
+            }
+        });
+
+        passed(world);
+
+        assertThat(tooEarly).isEmpty();
+        assertThat(cluster(world).cluster().spec().data().own().besideChart()).isFalse();
+    }
+
+    @Test
+    void theBudgetGoesAndComesBackWithItsField() {
+        World world = world("seed=1 heal=60000 NOTES cluster=cache replicas=1 standalone");
+        List<Integer> budgets = new ArrayList<>();
+        for (boolean managed : List.of(false, true)) {
+            long at = managed ? 40_000 : 20_000;
+            world.timeline().after(at, () -> {
+                Stored stored = cluster(world);
+                Content.Spec spec = stored.cluster().spec();
+                Content.Spec next = spec.with(spec.data().with(OwnFields.NONE.withBudget(managed)));
+                world.api()
+                        .change(
+                                stored.key(),
+                                stored.uid(),
+                                _ -> stored.cluster().withSpec(next));
+            });
+            world.timeline()
+                    .after(
+                            at + 10_000,
+                            () -> budgets.add(
+                                    world.api().list(Kind.DISRUPTION_BUDGET).size()));
+        }
+
+        passed(world);
+
+        assertThat(budgets).containsExactly(0, 1);
+    }
+
+    @Test
+    void aPasswordThatNoServerHasIsNoticedInTheSecretForApplications() {
+        World world = world("seed=1 heal=0 ONE_OBJECT cluster=cache standalone");
+        passed(world);
+        Stored before = world.api().get(ObjectKey.binding(CACHE)).orElseThrow();
+        Content early = new Content.Passwords(Binding.of("cache", 6379, SecretText.of("too early"), Optional.empty()));
+        Stored after = new Stored(
+                before.key(),
+                before.uid(),
+                before.version() + 1,
+                before.owner(),
+                before.createdAt(),
+                before.deadline(),
+                early);
+
+        assertThatThrownBy(() -> world.invariants().wrote(WriteListener.Verb.UPDATE, before, after))
+                .hasMessageStartingWith("S38");
+    }
+}

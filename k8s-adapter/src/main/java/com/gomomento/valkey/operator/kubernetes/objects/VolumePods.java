@@ -64,7 +64,9 @@ public final class VolumePods {
             spec.put("initContainers", containers);
         });
         spec.put("volumes", volumes);
-        spec.put("securityContext", PodTemplate.podSecurityWithClaim(ids));
+        // The kubelet must make the few files of a server writable for the group at each start. The last server may
+        // have had another user.
+        spec.put("securityContext", PodTemplate.podSecurity(ids));
     }
 
     /** Returns the further arguments of a server. One that starts on an old volume reads the ACL file that the init container has made. */

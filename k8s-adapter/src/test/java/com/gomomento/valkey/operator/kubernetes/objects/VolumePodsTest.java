@@ -61,7 +61,8 @@ class VolumePodsTest {
                 .isEqualTo(PodReader.container(pod.at("spec"), "containers").at("resources"));
         assertThat(pod.metadata().texts("annotations")).containsEntry(Start.ANNOTATION, START.text());
         assertThat(pod.at("spec", "securityContext").text("fsGroupChangePolicy"))
-                .contains("OnRootMismatch");
+                .as("the files of an earlier user become writable at each start")
+                .isEmpty();
         assertThat(VolumeClaimManifests.mountedBy(pod)).contains(CLAIM);
     }
 

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.harness.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.gomomento.valkey.operator.core.declare.DefaultConfig;
 import com.gomomento.valkey.operator.kubernetes.resource.ValkeyKind;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -10,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -219,7 +221,7 @@ class OneObjectIT {
                 Scenario.SERVER_VERSION,
                 Map.of(
                         "storage",
-                        Map.of("size", "128Mi", "fsync", "Always"),
+                        Map.of("size", "128Mi", "fsync", "Always", "storageClassName", Machines.DISK),
                         "securityContext",
                         Map.of("runAsUser", 1001)));
         Standalone shop = standalone(scenario, spec);
@@ -241,6 +243,8 @@ class OneObjectIT {
                 LIMIT,
                 BINDING + " to go with its cluster",
                 () -> secret(scenario, BINDING).isEmpty());
+        // The files on the volume belong to the earlier user.
+        spec.remove("securityContext");
         Standalone again = standalone(scenario, spec);
         assertThat(again.door()).isEqualTo(shop.door());
         again.awaitKey("primary", "order");
@@ -254,6 +258,44 @@ class OneObjectIT {
                         .getMetadata()
                         .getOwnerReferences()
                         .isEmpty());
+    }
+
+    /** No other scenario leaves out {@code configRef}, so these defaults reach no other cluster. */
+    @Test
+    void theAdministratorOfANamespaceTakesTheDefaultAndTheClusterKeepsIt(Scenario scenario, @TempDir Path folder)
+            throws IOException {
+        Kubectl kubectl = scenario.bench().kubectl();
+        String namespace = scenario.namespace();
+        kubectl.run("create", "rolebinding", "team", "-n", namespace, "--clusterrole=admin", "--user=team");
+        String first = makeDefault(scenario, "first");
+        Path manifest = Files.writeString(folder.resolve("shop.yaml"), """
+            apiVersion: valkey.gomomento.com/v1alpha1
+            kind: ValkeyCluster
+            metadata: {name: shop}
+            spec: {mode: Standalone, password: {}}
+            """);
+        kubectl.run("apply", "--as=team", "-n", namespace, "-f", manifest.toString());
+        ValkeyClusterHandle cluster = scenario.handle("shop");
+        cluster.awaitState("Active", LIMIT);
+        Set<String> pods = cluster.podNames();
+
+        kubectl.run("annotate", "valkeyconfig", first, DefaultConfig.MARK + "-");
+        String second = makeDefault(scenario, "second");
+        kubectl.run("replace", "--as=team", "-n", namespace, "-f", manifest.toString());
+        scenario.handle("later").create(Map.of("shards", 1)).awaitState("Active", LIMIT);
+
+        String choices = "-o=jsonpath={.items[*].metadata.annotations.valkey\\.gomomento\\.com/config}";
+        assertThat(kubectl.run("get", "valkeyclusters", "-n", namespace, choices)
+                        .strip())
+                .isEqualTo(second + " " + first);
+        assertThat(cluster.view().notActive()).isEmpty();
+        assertThat(cluster.podNames()).isEqualTo(pods);
+    }
+
+    private static String makeDefault(Scenario scenario, String suffix) {
+        String name = scenario.config(suffix, scenario.image(Scenario.SERVER_VERSION), Map.of());
+        scenario.bench().kubectl().run("annotate", "valkeyconfig", name, DefaultConfig.MARK + "=true");
+        return name;
     }
 
     @Test

@@ -147,7 +147,7 @@ final class Migration {
         String helm = Objects.requireNonNull(
                 System.getenv("VALKEY_OPERATOR_IT_HELM"), "./dev test it sets VALKEY_OPERATOR_IT_HELM");
         return text.replaceAll("(?<=namespace: |-n |\\.)default\\b", scenario.namespace())
-                .replace("  mode: Standalone", "  configRef: " + config + "\n  mode: Standalone")
+                .replaceAll("configRef: .*", "configRef: " + config)
                 .replace("memory: 512Mi", "memory: 128Mi")
                 .replaceFirst("^helm ", helm + " ");
     }

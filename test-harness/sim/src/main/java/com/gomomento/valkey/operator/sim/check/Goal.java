@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.model.ClusterSpec;
 import com.gomomento.valkey.operator.core.model.ClusterState;
 import com.gomomento.valkey.operator.core.model.Lifecycle;
 import com.gomomento.valkey.operator.core.model.NodeId;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Role;
 import com.gomomento.valkey.operator.core.model.SlotSet;
 import com.gomomento.valkey.operator.core.model.ZoneSpread;
@@ -171,8 +172,18 @@ public final class Goal {
                 pods.stream()
                         .flatMap(pod -> outdated(pod, spec).or(() -> PodSize.gap(pod, spec, truth)).stream())
                         .findFirst()
+                        .or(() -> otherIds(cluster, pods))
                         .or(() -> file(cluster));
         };
+    }
+
+    private static Optional<String> otherIds(Stored cluster, List<Stored> pods) {
+        String wanted =
+                cluster.cluster().spec().data().own().ids().map(PodIds::text).orElse("");
+        return pods.stream()
+                .filter(pod -> !wanted.equals(pod.pod().annotations().getOrDefault(PodIds.ANNOTATION, "")))
+                .findFirst()
+                .map(pod -> "pod " + pod.key().name() + " runs as another user than the spec names");
     }
 
     private Optional<String> file(Stored cluster) {

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.Resources;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
@@ -136,7 +137,7 @@ final class ActionRunner {
                 return failure.get();
             }
         }
-        return switch (writer.create(owner, podKey, pod(member, claim))) {
+        return switch (writer.create(owner, podKey, pod(owner, member, claim))) {
             case OwnedWriter.Made _ -> new ActionResult.Applied();
             case OwnedWriter.Existed(Stored there) when there.terminating() -> OwnedWriter.terminating(podKey);
             case OwnedWriter.Existed _ -> new ActionResult.AlreadyDone();
@@ -144,7 +145,9 @@ final class ActionRunner {
         };
     }
 
-    private static Content.Pod pod(CreateMember member, Optional<String> claim) {
+    private static Content.Pod pod(ClusterDeclaration owner, CreateMember member, Optional<String> claim) {
+        SortedMap<String, String> annotations = new TreeMap<>(member.annotations());
+        owner.details().podIds().ifPresent(ids -> annotations.put(PodIds.ANNOTATION, ids.text()));
         Resources resources = member.spec().server().resources();
         return new Content.Pod(
                 member.shard(),
@@ -155,7 +158,7 @@ final class ActionRunner {
                 member.arguments(),
                 SimKubernetesPort.limits(resources.cpu(), resources.memory()),
                 member.labels(),
-                member.annotations(),
+                annotations,
                 Content.PodState.NEW,
                 claim);
     }

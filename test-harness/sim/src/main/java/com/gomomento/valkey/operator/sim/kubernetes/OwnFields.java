@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.sim.kubernetes;
 import com.gomomento.valkey.operator.core.declare.DeclarationDetails;
 import com.gomomento.valkey.operator.core.declare.Overrides;
 import com.gomomento.valkey.operator.core.declare.Password;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import java.util.Optional;
 
 /**
@@ -12,39 +13,60 @@ import java.util.Optional;
  * @param overrides {@code spec.resources} and {@code spec.valkey}
  * @param password {@code spec.password}
  * @param managedBudget false for {@code disruptionBudget: None}
- * @param besideChart true while the names of the cluster's Services belong to the chart from which {@code spec.bootstrap} takes the data
+ * @param ids {@code spec.securityContext}
+ * @param chart what is left of the chart from which {@code spec.bootstrap} takes the data
  */
 public record OwnFields(
         Optional<String> defaultConfig,
         Overrides overrides,
         Optional<Password> password,
         boolean managedBudget,
-        boolean besideChart) {
+        Optional<PodIds> ids,
+        Chart chart) {
 
     /** The cluster has none of these fields. */
-    public static final OwnFields NONE = new OwnFields(Optional.empty(), Overrides.NONE, Optional.empty(), true, false);
+    public static final OwnFields NONE =
+            new OwnFields(Optional.empty(), Overrides.NONE, Optional.empty(), true, Optional.empty(), Chart.GONE);
+
+    /** How an old chart is in a cluster's way. */
+    public enum Chart {
+        /** Its Services have the names of the cluster's, and one of them would select the cluster's pods. */
+        SELECTS_PODS,
+        /** Its Services have the names of the cluster's. */
+        HAS_NAMES,
+        /** It was uninstalled, or there never was one. */
+        GONE
+    }
 
     /** Returns a copy with other overrides. */
     public OwnFields with(Overrides other) {
-        return new OwnFields(defaultConfig, other, password, managedBudget, besideChart);
+        return new OwnFields(defaultConfig, other, password, managedBudget, ids, chart);
     }
 
     /** Returns a copy with another {@code spec.password}. */
     public OwnFields with(Password other) {
-        return new OwnFields(defaultConfig, overrides, Optional.of(other), managedBudget, besideChart);
+        return new OwnFields(defaultConfig, overrides, Optional.of(other), managedBudget, ids, chart);
+    }
+
+    /** Returns a copy with another {@code spec.securityContext}. */
+    public OwnFields with(PodIds other) {
+        return new OwnFields(defaultConfig, overrides, password, managedBudget, Optional.of(other), chart);
+    }
+
+    /** Returns a copy beside another chart. */
+    public OwnFields with(Chart other) {
+        return new OwnFields(defaultConfig, overrides, password, managedBudget, ids, other);
     }
 
     /** Returns a copy with or without a PodDisruptionBudget. */
     public OwnFields withBudget(boolean managed) {
-        return new OwnFields(defaultConfig, overrides, password, managed, besideChart);
-    }
-
-    /** Returns a copy whose chart was uninstalled. */
-    public OwnFields withoutChart() {
-        return new OwnFields(defaultConfig, overrides, password, managedBudget, false);
+        return new OwnFields(defaultConfig, overrides, password, managed, ids, chart);
     }
 
     DeclarationDetails addTo(DeclarationDetails details) {
-        return details.withOverrides(overrides).withPassword(password).withManagedBudget(managedBudget);
+        return details.withOverrides(overrides)
+                .withPassword(password)
+                .withManagedBudget(managedBudget)
+                .withPodIds(ids);
     }
 }

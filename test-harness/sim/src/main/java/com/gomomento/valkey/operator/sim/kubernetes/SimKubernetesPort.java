@@ -257,7 +257,10 @@ public final class SimKubernetesPort implements KubernetesPort {
         if (mirror.watches(Kind.CLAIM)) {
             view = view.withVolumes(volumes.view(declaration)).withReaderImage(readerImage.name());
         }
-        view = view.withDetails(passwords.addTo(view.details(), declaration).withTakenServices(takenServices(cluster)));
+        view = view.withDetails(passwords
+                .addTo(view.details(), declaration)
+                .withTakenServices(takenServices(cluster))
+                .withSharedServices(sharedServices(cluster, view)));
         return new Present(
                 declaration,
                 Hold.catalog(declaration, mirror.catalog(), cluster.cluster().status()),
@@ -265,10 +268,21 @@ public final class SimKubernetesPort implements KubernetesPort {
                 cluster.cluster().status());
     }
 
+    /** As the real adapter does, this looks only before the first pod exists. */
+    private static List<String> sharedServices(Stored cluster, KubernetesView view) {
+        Content.Cluster content = cluster.cluster();
+        boolean getsFirstPods = view.pods().isEmpty()
+                && content.formedAt().isEmpty()
+                && view.aclFile().isPresent();
+        return getsFirstPods && content.spec().data().own().chart() == OwnFields.Chart.SELECTS_PODS
+                ? List.of(cluster.key().name() + "-headless")
+                : List.of();
+    }
+
     private static List<String> takenServices(Stored cluster) {
         DataSpec data = cluster.cluster().spec().data();
         String name = cluster.key().name();
-        return data.own().besideChart() && data.bootstrap().isPresent()
+        return data.own().chart() != OwnFields.Chart.GONE && data.bootstrap().isPresent()
                 ? List.of(name, name + "-primary", name + "-replicas")
                 : List.of();
     }

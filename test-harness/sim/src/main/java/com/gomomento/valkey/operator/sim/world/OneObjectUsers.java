@@ -7,6 +7,7 @@ import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
 import com.gomomento.valkey.operator.core.model.CpuLimit;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.sim.Dice;
 import com.gomomento.valkey.operator.sim.check.Secrecy;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -20,9 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
-/** Users who have only a ValkeyCluster, in worlds with {@link Trait#ONE_OBJECT}. They change its overrides and its password, and leave a chart. */
+/** Users who have only a ValkeyCluster, in worlds with {@link Trait#ONE_OBJECT}. They change its own fields, and leave a chart. */
 final class OneObjectUsers {
 
     static final AllowedOverrides ALLOWED = new AllowedOverrides(Optional.of("1"), Optional.empty(), List.of("*"));
@@ -31,6 +33,9 @@ final class OneObjectUsers {
 
     /** The grace period ends within a world's time limit, and outlasts most of its faults. */
     private static final long GRACE_SECONDS = 60;
+
+    /** The user needs this long to read why no pod is created. */
+    private static final long NARROW_MILLIS = 3_000;
 
     private final World world;
     private final Map<ClusterKey, OwnFields> asked = new HashMap<>();
@@ -56,16 +61,42 @@ final class OneObjectUsers {
                             Overrides.NONE,
                             Optional.of(password),
                             true,
-                            moves));
+                            Optional.empty(),
+                            moves ? OwnFields.Chart.SELECTS_PODS : OwnFields.Chart.GONE));
             if (moves) {
-                uninstallChart(plan.key());
+                world.timeline().after(Math.min(NARROW_MILLIS, scenario.healMillis()), () -> {
+                    edit(
+                            plan.key(),
+                            "narrows the selector of the old chart of",
+                            own -> own.with(OwnFields.Chart.HAS_NAMES));
+                    uninstallChart(plan.key());
+                });
             }
         }
         for (int i = 0; i < CHANGES; i++) {
-            ClusterKey cluster = dice.pick(scenario.clusters()).key();
-            Dice own = dice.split();
-            world.timeline().after(dice.between(0, Math.max(1, scenario.healMillis() - 1)), () -> change(cluster, own));
+            sometime(dice, this::change);
         }
+        if (dice.chance(250)) {
+            sometime(
+                    dice,
+                    (cluster, _) ->
+                            edit(cluster, "names another user for", own -> own.with(new PodIds(1001, 1001, 1001))));
+        }
+        // Without a budget, a drain may evict all copies of a shard. The manual warns of that.
+        if (dice.chance(250)
+                && scenario.happenings().stream()
+                        .noneMatch(happening -> happening.kind() == Happening.Kind.DRAIN_MACHINE)) {
+            sometime(dice, (cluster, _) -> edit(cluster, "wants no budget for", own -> own.withBudget(false)));
+        }
+    }
+
+    private void sometime(Dice dice, BiConsumer<ClusterKey, Dice> change) {
+        ClusterKey cluster = dice.pick(world.scenario().clusters()).key();
+        Dice own = dice.split();
+        world.timeline()
+                .after(
+                        dice.between(0, Math.max(1, world.scenario().healMillis() - 1)),
+                        () -> change.accept(cluster, own));
     }
 
     /** Returns the spec with which a cluster is created, or created again from Git. */
@@ -81,7 +112,7 @@ final class OneObjectUsers {
                 .filter(fill -> !fill.isUnfinished())
                 .isPresent();
         if (arrived) {
-            edit(cluster, "uninstalls the old chart of", OwnFields::withoutChart);
+            edit(cluster, "uninstalls the old chart of", own -> own.with(OwnFields.Chart.GONE));
         } else {
             world.timeline().after(2_000, () -> uninstallChart(cluster));
         }

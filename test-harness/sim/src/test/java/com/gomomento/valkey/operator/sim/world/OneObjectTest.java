@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.gomomento.valkey.operator.core.access.Binding;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
+import com.gomomento.valkey.operator.core.model.PodIds;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.observe.ClientObject;
 import com.gomomento.valkey.operator.sim.kubernetes.Content;
@@ -39,7 +40,14 @@ class OneObjectTest {
         return world.api().get(ObjectKey.cluster(CACHE)).orElseThrow();
     }
 
-    /** The replica must follow, and the data must arrive, before the user can delete the chart's Services. */
+    private static void edit(World world, OwnFields own) {
+        Stored stored = cluster(world);
+        Content.Spec spec = stored.cluster().spec();
+        Content.Spec next = spec.with(spec.data().with(own));
+        world.api().change(stored.key(), stored.uid(), _ -> stored.cluster().withSpec(next));
+    }
+
+    /** No pod may appear while the chart would select it. The replica must follow, and the data must arrive, before the user can delete the chart's Services. */
     @ParameterizedTest
     @ValueSource(strings = {"standalone", "shards=2"})
     void aClusterTakesTheNamesOfAChartAfterItsImport(String shape) {
@@ -50,8 +58,10 @@ class OneObjectTest {
             Content content = change.object().content();
             boolean isService = content instanceof Content.Service
                     || content instanceof Content.ForClients(ClientObject.Service _, var _);
-            DataSpec data = isService ? cluster(world).cluster().spec().data() : DataSpec.NONE;
-            if (data.own().besideChart() && data.bootstrap().isPresent()) {
+            boolean isPod = content instanceof Content.Pod;
+            DataSpec data = isService || isPod ? cluster(world).cluster().spec().data() : DataSpec.NONE;
+            OwnFields.Chart chart = data.bootstrap().isPresent() ? data.own().chart() : OwnFields.Chart.GONE;
+            if (chart == OwnFields.Chart.SELECTS_PODS || (chart == OwnFields.Chart.HAS_NAMES && isService)) {
                 tooEarly.add(change.object().key());
             }
         });
@@ -59,7 +69,20 @@ class OneObjectTest {
         passed(world);
 
         assertThat(tooEarly).isEmpty();
-        assertThat(cluster(world).cluster().spec().data().own().besideChart()).isFalse();
+        assertThat(cluster(world).cluster().spec().data().own().chart()).isEqualTo(OwnFields.Chart.GONE);
+    }
+
+    @Test
+    void anotherUserReplacesEveryPod() {
+        World world = world("seed=1 heal=60000 cluster=cache shards=2 replicas=1");
+        world.timeline().after(20_000, () -> edit(world, OwnFields.NONE.with(new PodIds(1001, 1002, 1003))));
+
+        passed(world);
+
+        assertThat(world.api().list(Kind.POD))
+                .extracting(pod -> pod.pod().annotations().get(PodIds.ANNOTATION))
+                .hasSize(4)
+                .containsOnly("1001:1002:1003");
     }
 
     @Test
@@ -68,16 +91,7 @@ class OneObjectTest {
         List<Integer> budgets = new ArrayList<>();
         for (boolean managed : List.of(false, true)) {
             long at = managed ? 40_000 : 20_000;
-            world.timeline().after(at, () -> {
-                Stored stored = cluster(world);
-                Content.Spec spec = stored.cluster().spec();
-                Content.Spec next = spec.with(spec.data().with(OwnFields.NONE.withBudget(managed)));
-                world.api()
-                        .change(
-                                stored.key(),
-                                stored.uid(),
-                                _ -> stored.cluster().withSpec(next));
-            });
+            world.timeline().after(at, () -> edit(world, OwnFields.NONE.withBudget(managed)));
             world.timeline()
                     .after(
                             at + 10_000,

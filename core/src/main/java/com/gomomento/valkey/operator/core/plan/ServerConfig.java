@@ -198,8 +198,8 @@ public final class ServerConfig {
         if (spec.reach().isStandalone()) {
             directives.putAll(STANDALONE);
             if (spec.server().version().compareTo(V9_0) < 0) {
-                // Valkey 8 drops to one database after any included file while the shared valkey.conf says
-                // cluster-enabled yes.
+                // The shared valkey.conf says cluster-enabled yes.
+                // Valkey 8 drops to one database when it has read that file, whatever follows.
                 directives.put("databases", users.getOrDefault("databases", "16"));
             }
             if (users.keySet().stream().map(Directive::nameOf).noneMatch(PING_PERIOD::equals)) {

@@ -64,8 +64,8 @@ public final class VolumePods {
             spec.put("initContainers", containers);
         });
         spec.put("volumes", volumes);
-        // The kubelet must make the few files of a server writable for the group at each start. The last server may
-        // have had another user.
+        // The last server on this volume may have had another user.
+        // So the kubelet must make its few files writable for the group at each start.
         spec.put("securityContext", PodTemplate.podSecurity(ids));
     }
 

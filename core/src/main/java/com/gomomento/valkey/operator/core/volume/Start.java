@@ -41,6 +41,9 @@ public record Start(
     /** The annotation in which a pod has its {@link #text}. */
     public static final String ANNOTATION = "valkey.gomomento.com/start";
 
+    /** The message with which a pod ends if the files differ from their reading. Such an end says nothing about the pod's spec. */
+    public static final String OUTDATED = "the volume has changed since it was read, so the operator reads it again";
+
     /**
      * A node that does not exist, and is listed without an address. A server that lists it counts as starting, and is introduced to no other.
      * The operator makes the server forget it after a last check that no other server has its slots. It is not listed as failed, because a

@@ -13,6 +13,7 @@ import com.gomomento.valkey.operator.core.observe.PodView;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
 import com.gomomento.valkey.operator.core.volume.Reading;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,21 @@ class StartPodTest {
 
         assertThat(created(plan).spec().server().directives()).isEmpty();
         assertThat(said(plan)).contains("of its last server, because a pod with the spec's has failed");
+    }
+
+    /** The last server may be the one that the user wants to get away from, for example because it has too little memory. */
+    @Test
+    void aPodThatFindsItsVolumeChangedBlamesNoSpec() {
+        world.step();
+        world.pods.keepOld();
+        scene.directives.put("databases", "1");
+        world.kill(scene.nodes);
+
+        crash(created(world.step()), "container prepare: " + Start.OUTDATED);
+        Plan plan = world.step();
+
+        assertThat(created(plan).spec().server().directives()).containsKey("databases");
+        assertThat(said(plan)).doesNotContain("of its last server").doesNotContain("the new spec can't run");
     }
 
     @Test
@@ -275,7 +291,11 @@ class StartPodTest {
     }
 
     private void crash(KubernetesAction.CreateMember member) {
-        SceneNode node = world.pods.load(member).died("Error", 1, "");
+        crash(member, "");
+    }
+
+    private void crash(KubernetesAction.CreateMember member, String message) {
+        SceneNode node = world.pods.load(member).died("Error", 1, message);
         world.step();
         scene.nodes.remove(node);
     }

@@ -27,14 +27,12 @@ import java.util.Set;
  */
 final class Preparation {
 
-    private static final String CHANGED = "the volume has changed since it was read, so the operator reads it again";
-
     private Preparation() {}
 
     static void run(Path dir, Start start, ClusterMode mode) throws IOException, VolumeRefusal {
         Contents contents = new Contents(dir);
         if (!contents.stamp().equals(start.stamp())) {
-            throw new VolumeRefusal(CHANGED);
+            throw new VolumeRefusal(Start.OUTDATED);
         }
         try {
             prepare(dir, start, mode, contents, manifest(contents, start));
@@ -48,7 +46,7 @@ final class Preparation {
         CommandScan.Result scan = CommandScan.of(manifest.increments());
         // An earlier release, which took a hole for a torn end, may have read the volume.
         if (!scan.holes().isEmpty() && scan.tornBytes() != start.tornBytes()) {
-            throw new VolumeRefusal(CHANGED);
+            throw new VolumeRefusal(Start.OUTDATED);
         }
 
         // Room comes first, because the disk may be full. The signs of a full sync keep their names until the volume is
@@ -88,7 +86,7 @@ final class Preparation {
             bytes += file.bytes();
         }
         if (start.tornBytes() > bytes) {
-            throw new VolumeRefusal(CHANGED);
+            throw new VolumeRefusal(Start.OUTDATED);
         }
         return manifest;
     }
@@ -98,7 +96,7 @@ final class Preparation {
         try {
             Files.createFile(dir.resolve(Contents.MARKER + contents.stamp()));
         } catch (FileAlreadyExistsException e) {
-            throw new VolumeRefusal(CHANGED);
+            throw new VolumeRefusal(Start.OUTDATED);
         }
         for (VolumeFile marker : contents.markers()) {
             Files.deleteIfExists(marker.path());

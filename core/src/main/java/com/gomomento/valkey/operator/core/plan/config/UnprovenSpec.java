@@ -186,7 +186,7 @@ public final class UnprovenSpec {
         PodView pod = member.pod().orElseThrow();
         if (pod.finished()) {
             String how = ServerExit.of(pod).words();
-            return situation.deaths().diedSoon(member)
+            return situation.deaths().diedSoon(member) && !ServerExit.hadOutdatedReading(pod)
                     ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " has exited" : how)
                     : Optional.empty();
         }

@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.core.plan.member;
 
 import com.gomomento.valkey.operator.core.model.ServerVersion;
 import com.gomomento.valkey.operator.core.observe.PodView;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -70,6 +71,13 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
             return new ServerExit(OUT_OF_MEMORY + ": out of memory");
         }
         return pod.exit().map(ServerExit::of).orElse(new ServerExit(""));
+    }
+
+    /** True if a pod has ended before its server began, because its volume differed from the reading. */
+    public static boolean hadOutdatedReading(PodView pod) {
+        return pod.exit()
+                .filter(exit -> exit.message().contains(Start.OUTDATED))
+                .isPresent();
     }
 
     private static ServerExit of(PodView.Exit exit) {

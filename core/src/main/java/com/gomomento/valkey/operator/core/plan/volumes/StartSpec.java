@@ -8,6 +8,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction;
 import com.gomomento.valkey.operator.core.plan.Markers;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.member.Member;
+import com.gomomento.valkey.operator.core.plan.member.ServerExit;
 import com.gomomento.valkey.operator.core.plan.rule.Draft;
 import com.gomomento.valkey.operator.core.plan.server.PodInputs;
 import com.gomomento.valkey.operator.core.plan.situation.Situation;
@@ -122,7 +123,8 @@ record StartSpec(Volume volume, Situation situation) {
                 .filter(member -> member.nodeId().isEmpty()
                         && member.start().map(Start::volume).equals(Optional.of(volume.name())))
                 .filter(member -> member.pod()
-                        .filter(pod -> !pod.terminating() && isMadeFrom(pod, current()))
+                        .filter(pod ->
+                                !pod.terminating() && !ServerExit.hadOutdatedReading(pod) && isMadeFrom(pod, current()))
                         .isPresent())
                 .toList();
         boolean ended = made.stream().anyMatch(Member::ended);

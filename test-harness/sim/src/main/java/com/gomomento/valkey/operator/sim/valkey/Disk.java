@@ -80,8 +80,7 @@ public final class Disk {
     public Optional<String> prepare(String text, boolean standalone) {
         Optional<Start> parsed = Start.parse(text);
         if (parsed.isEmpty() || !parsed.get().stamp().equals(read().stamp())) {
-            return Optional.of(
-                    parsed.isEmpty() ? "the annotation can't be read" : "the files have changed since they were read");
+            return Optional.of(parsed.isEmpty() ? "the annotation can't be read" : Start.OUTDATED);
         }
         sync();
         changes++;

@@ -15,6 +15,7 @@ import com.gomomento.valkey.operator.core.plan.KubernetesAction.CreateMember;
 import com.gomomento.valkey.operator.core.plan.note.Directives;
 import com.gomomento.valkey.operator.core.scene.Scene;
 import com.gomomento.valkey.operator.core.scene.SceneNode;
+import com.gomomento.valkey.operator.core.volume.Start;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -290,6 +291,14 @@ class UnprovenSpecTest {
             CreateMember made = only(scene.planAndRemember(), CreateMember.class);
             assertThat(made.shard().index()).isEqualTo(2);
             assertThat(made.spec().server().directives()).isEqualTo(EARLIER);
+        }
+
+        @Test
+        void aPodThatEndedBeforeItsServerBeganSaysNothingAgainstTheNewOnes() {
+            first.died("Error", 1, "container prepare: " + Start.OUTDATED);
+            lose(scene.node(2, 1));
+
+            assertThat(scene.planAndRemember().status().message()).doesNotContain("the new spec can't run");
         }
 
         @Test

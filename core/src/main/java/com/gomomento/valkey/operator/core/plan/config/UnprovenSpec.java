@@ -185,9 +185,9 @@ public final class UnprovenSpec {
     private static Optional<String> failure(Member member, Situation situation) {
         PodView pod = member.pod().orElseThrow();
         if (pod.finished()) {
-            String how = ServerExit.of(pod).words();
-            return situation.deaths().diedSoon(member) && !ServerExit.hadOutdatedReading(pod)
-                    ? Optional.of(how.isEmpty() ? "pod " + pod.name() + " has exited" : how)
+            ServerExit exit = ServerExit.of(pod);
+            return situation.deaths().diedSoon(member) && exit.countsAgainstSpec()
+                    ? Optional.of(exit.words().isEmpty() ? "pod " + pod.name() + " has exited" : exit.words())
                     : Optional.empty();
         }
         return pod.trouble().flatMap(trouble -> switch (trouble) {

@@ -56,7 +56,9 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
         SILENT_SUCCESS,
         OTHER,
         /** It may not write to its volume. */
-        VOLUME
+        VOLUME,
+        /** It never began, because its volume differed from the reading. */
+        OUTDATED_READING
     }
 
     /** Creates an exit that blames nothing in particular. */
@@ -73,11 +75,9 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
         return pod.exit().map(ServerExit::of).orElse(new ServerExit(""));
     }
 
-    /** True if a pod has ended before its server began, because its volume differed from the reading. */
-    public static boolean hadOutdatedReading(PodView pod) {
-        return pod.exit()
-                .filter(exit -> exit.message().contains(Start.OUTDATED))
-                .isPresent();
+    /** False if the pod would have ended like this with any spec. */
+    public boolean countsAgainstSpec() {
+        return cause != Cause.OUTDATED_READING;
     }
 
     private static ServerExit of(PodView.Exit exit) {
@@ -126,6 +126,9 @@ public record ServerExit(String words, Cause cause, Optional<ServerVersion> vers
     }
 
     private static ServerExit quoting(String serversLines) {
+        if (serversLines.contains(Start.OUTDATED)) {
+            return new ServerExit(serversLines, Cause.OUTDATED_READING, Optional.empty());
+        }
         if (UNWRITABLE.matcher(serversLines).find()) {
             return new ServerExit(serversLines, Cause.VOLUME, Optional.empty());
         }

@@ -123,8 +123,9 @@ record StartSpec(Volume volume, Situation situation) {
                 .filter(member -> member.nodeId().isEmpty()
                         && member.start().map(Start::volume).equals(Optional.of(volume.name())))
                 .filter(member -> member.pod()
-                        .filter(pod ->
-                                !pod.terminating() && !ServerExit.hadOutdatedReading(pod) && isMadeFrom(pod, current()))
+                        .filter(pod -> !pod.terminating()
+                                && ServerExit.of(pod).countsAgainstSpec()
+                                && isMadeFrom(pod, current()))
                         .isPresent())
                 .toList();
         boolean ended = made.stream().anyMatch(Member::ended);

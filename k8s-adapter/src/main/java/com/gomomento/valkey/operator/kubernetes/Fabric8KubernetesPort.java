@@ -341,7 +341,7 @@ public final class Fabric8KubernetesPort implements KubernetesPort, AutoCloseabl
 
     @Override
     public Optional<PasswordPort> passwords() {
-        return Optional.of(new PasswordWriter(writer, mirror));
+        return Optional.of(new PasswordWriter(writer));
     }
 
     @Override

@@ -3,6 +3,7 @@ package com.gomomento.valkey.operator.core.access;
 import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.SecretText;
+import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +26,7 @@ public final class Binding {
      * @param authorities the CAs that clients are to trust; empty without TLS
      */
     public static Catalog.Secret of(String host, int port, SecretText password, Optional<String> authorities) {
-        String plain = password.reveal().replaceFirst("\\r?\\n\\z", "");
+        String plain = PasswordBytes.withoutLineBreak(password.reveal());
         String scheme = authorities.isPresent() ? TYPE + "s" : TYPE;
         SortedMap<String, String> data = new TreeMap<>();
         data.put("type", TYPE);

@@ -4,9 +4,8 @@ import com.gomomento.valkey.operator.core.declare.UserDeclaration.KeyPattern;
 import com.gomomento.valkey.operator.core.declare.UserDeclaration.Permission;
 import com.gomomento.valkey.operator.core.model.AclUser;
 import com.gomomento.valkey.operator.core.model.ClusterKey;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.InternalUsers;
-import java.nio.charset.StandardCharsets;
+import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -178,9 +177,9 @@ final class AccessRules {
      * the password is valid in both forms.
      */
     static List<String> hashes(String password) {
-        return Stream.of(password, password.replaceFirst("\\r?\\n\\z", ""))
+        return Stream.of(password, PasswordBytes.withoutLineBreak(password))
                 .distinct()
-                .map(form -> Fingerprint.sha256Hex(form.getBytes(StandardCharsets.ISO_8859_1)))
+                .map(PasswordBytes::hash)
                 .toList();
     }
 

@@ -445,7 +445,12 @@ public record Ledger(
      * @param times how often in a row, 1 or more
      * @param retryAt the action is not tried again before this time
      */
-    public record Refusal(String reason, boolean definite, int times, Instant retryAt) {}
+    public record Refusal(String reason, boolean definite, int times, Instant retryAt) {
+        /** True if the next try is not due yet. */
+        public boolean holdsAt(Instant now) {
+            return retryAt.isAfter(now);
+        }
+    }
 
     /**
      * Deaths in a shard, each soon after the start of the pod.

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.kubernetes.resource;
 
+import com.gomomento.valkey.operator.core.declare.Password;
 import com.gomomento.valkey.operator.core.model.AffinityTerm;
 import com.gomomento.valkey.operator.core.model.Exporter;
 import com.gomomento.valkey.operator.core.model.PodIds;
@@ -93,6 +94,6 @@ final class PodFields {
                         .map(name -> new Exporter.Login(
                                 name,
                                 secret.requiredText("name"),
-                                secret.text("key").orElse("password")))));
+                                secret.text("key").orElse(Password.KEY)))));
     }
 }

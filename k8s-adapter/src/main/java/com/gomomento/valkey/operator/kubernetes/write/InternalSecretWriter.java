@@ -49,7 +49,7 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
                         OwnedObjects.rotation(owner, new Rotation(previous, randomCredentials(owner))),
                         _ -> new ActionResult.AlreadyDone());
             case SecretWrite.SwitchCredentials(Credentials next) -> switchTo(owner, next);
-            case SecretWrite.EndRotation _ -> delete(owner, rotation);
+            case SecretWrite.EndRotation _ -> writer.deleteOwn(ResourceKind.SECRET, owner, rotation);
             case SecretWrite.MountCertificates(MountedCertificates content) -> mount(owner, content);
         };
     }
@@ -63,7 +63,7 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
             return new ActionResult.AlreadyDone();
         }
         ObjectName name = Names.credentials(owner.key());
-        ActionResult deleted = delete(owner, name);
+        ActionResult deleted = writer.deleteOwn(ResourceKind.SECRET, owner, name);
         if (!(deleted instanceof ActionResult.Applied)) {
             return deleted;
         }
@@ -110,13 +110,5 @@ public record InternalSecretWriter(OwnedWriter writer, Mirror mirror) {
             return ifThere.apply(reply.body());
         }
         return writer.create(ResourceKind.SECRET, owner, name, secret).asResult(ifThere);
-    }
-
-    ActionResult delete(ClusterDeclaration owner, ObjectName name) {
-        return mirror.secrets
-                .get(name)
-                .filter(secret -> secret.ownedBy(owner.uid()))
-                .map(secret -> writer.delete(ResourceKind.SECRET, name, secret.uid(), Map.of()))
-                .orElseGet(ActionResult.AlreadyDone::new);
     }
 }

@@ -107,10 +107,7 @@ public final class OwnedWriter {
 
     /** Creates an object. If this cluster already has it, resets the fields that the operator sets. */
     ActionResult apply(ResourceKind kind, ClusterDeclaration owner, ObjectName name, Map<String, Object> body) {
-        Optional<String> seen = mirror.of(kind)
-                .get(name)
-                .filter(object -> object.ownedBy(owner.uid()))
-                .map(Cached::uid);
+        Optional<String> seen = ownUid(kind, owner, name);
         if (seen.isPresent()) {
             return applyOver(kind, name, seen.get(), body);
         }
@@ -166,6 +163,20 @@ public final class OwnedWriter {
     /** Deletes an object if it still has this UID. */
     ActionResult delete(ResourceKind kind, ObjectName name, String uid, Map<String, ?> options) {
         return deleted(kind, name, uid, sendDelete(kind, name, Map.of("uid", uid), options));
+    }
+
+    /** Deletes an object if the mirror shows that this cluster owns it. */
+    ActionResult deleteOwn(ResourceKind kind, ClusterDeclaration owner, ObjectName name) {
+        return ownUid(kind, owner, name)
+                .map(uid -> delete(kind, name, uid, Map.of()))
+                .orElseGet(ActionResult.AlreadyDone::new);
+    }
+
+    private Optional<String> ownUid(ResourceKind kind, ClusterDeclaration owner, ObjectName name) {
+        return mirror.of(kind)
+                .get(name)
+                .filter(object -> object.ownedBy(owner.uid()))
+                .map(Cached::uid);
     }
 
     /** Deletes an object if it hasn't changed since {@code version}. Otherwise reads it again, for the next plan. */

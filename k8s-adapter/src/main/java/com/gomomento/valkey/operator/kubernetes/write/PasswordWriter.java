@@ -6,7 +6,6 @@ import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.port.ActionResult;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.kubernetes.cache.Cached;
-import com.gomomento.valkey.operator.kubernetes.cache.Mirror;
 import com.gomomento.valkey.operator.kubernetes.http.Answer;
 import com.gomomento.valkey.operator.kubernetes.http.KubeObject;
 import com.gomomento.valkey.operator.kubernetes.http.ObjectName;
@@ -18,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Writes the Secret with a generated password, and the Secret for applications. */
-public record PasswordWriter(OwnedWriter writer, Mirror mirror) implements PasswordPort {
+public record PasswordWriter(OwnedWriter writer) implements PasswordPort {
 
     @Override
     public ActionResult createPassword(ClusterDeclaration owner, Optional<SecretText> known) {
@@ -61,6 +60,6 @@ public record PasswordWriter(OwnedWriter writer, Mirror mirror) implements Passw
 
     @Override
     public ActionResult deleteBinding(ClusterDeclaration owner) {
-        return new InternalSecretWriter(writer, mirror).delete(owner, Names.binding(owner.key()));
+        return writer.deleteOwn(ResourceKind.SECRET, owner, Names.binding(owner.key()));
     }
 }

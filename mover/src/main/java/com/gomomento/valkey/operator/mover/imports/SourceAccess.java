@@ -2,6 +2,7 @@ package com.gomomento.valkey.operator.mover.imports;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import com.gomomento.valkey.operator.mover.task.Failure;
 import com.gomomento.valkey.operator.mover.task.Refusal;
 import com.gomomento.valkey.operator.mover.task.Source;
@@ -149,9 +150,8 @@ final class SourceAccess {
             String username = Files.exists(usernameFile)
                     ? read(usernameFile, "username", secret).strip()
                     : "";
-            // A Secret that was made from a file or with echo ends in a line feed.
-            String password = read(folder.resolve(source.passwordKey()), source.passwordKey(), secret)
-                    .replaceFirst("\r?\n\\z", "");
+            String password = PasswordBytes.withoutLineBreak(
+                    read(folder.resolve(source.passwordKey()), source.passwordKey(), secret));
             return new Login(username.isEmpty() ? Optional.empty() : Optional.of(username), password);
         });
     }

@@ -1,5 +1,6 @@
 package com.gomomento.valkey.operator.mover.task;
 
+import com.gomomento.valkey.operator.core.backup.Bootstrap;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -48,7 +49,7 @@ public record Source(
                                 tls.optionalPath("keyFile"))),
                 source.optionalText("credentialsSecret"),
                 source.optionalPath("credentialsDir"),
-                source.optionalText("passwordKey").orElse("password"),
+                source.optionalText("passwordKey").orElse(Bootstrap.Source.PASSWORD_KEY),
                 source.optionalText("method").map(_ -> source.choice("method", Method.class)),
                 source.has("pauseSeconds") ? source.smallNumber("pauseSeconds") : DEFAULT_PAUSE_SECONDS,
                 source.optionalPath("cutOverFile"));

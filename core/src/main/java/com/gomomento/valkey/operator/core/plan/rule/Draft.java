@@ -94,7 +94,7 @@ public final class Draft {
         Ledger.Refusal refusal = ledger.refusals().get(action.key());
         if (refusal != null) {
             because(Reason.Kind.REFUSED, "could not " + action.key() + ": " + refusal.reason());
-            if (refusal.retryAt().isAfter(now)) {
+            if (refusal.holdsAt(now)) {
                 waitUntil("the next try to " + action.key() + " is due at " + refusal.retryAt());
                 wakeBy(refusal.retryAt());
                 return;
@@ -119,7 +119,7 @@ public final class Draft {
     /** Like {@link #act}, for an action whose refusal is no trouble, because there is another way. */
     public void actQuietly(Action action) {
         Ledger.Refusal refusal = ledger.refusals().get(action.key());
-        if (refusal == null || !refusal.retryAt().isAfter(now)) {
+        if (refusal == null || !refusal.holdsAt(now)) {
             actions.add(action);
             attribution.asksFor(action);
         }

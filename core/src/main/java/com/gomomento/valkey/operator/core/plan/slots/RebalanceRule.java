@@ -247,7 +247,7 @@ public final class RebalanceRule implements Rule.Change {
             draft.resharding().waitForPods();
         }
         // While a refused move waits for its next try, both ends may take part in others.
-        if (refusal.filter(last -> last.definite() && last.retryAt().isAfter(situation.now()))
+        if (refusal.filter(last -> last.definite() && last.holdsAt(situation.now()))
                 .isEmpty()) {
             busy.addAll(List.of(move.nodeId(), move.target().nodeId()));
         }

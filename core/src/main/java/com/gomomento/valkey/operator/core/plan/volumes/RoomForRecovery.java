@@ -78,7 +78,7 @@ record RoomForRecovery(Situation situation, Draft draft) {
                 .filter(reader -> reader.createdAt().plus(PATIENCE).isBefore(situation.now()))
                 .isPresent();
         return refusals(outage, situation)
-                .filter(refusal -> readLongAgo && refusal.retryAt().isAfter(situation.now()))
+                .filter(refusal -> readLongAgo && refusal.holdsAt(situation.now()))
                 .findFirst();
     }
 

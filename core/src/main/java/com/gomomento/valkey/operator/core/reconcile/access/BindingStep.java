@@ -9,7 +9,6 @@ import com.gomomento.valkey.operator.core.declare.Catalog;
 import com.gomomento.valkey.operator.core.declare.ClusterDeclaration;
 import com.gomomento.valkey.operator.core.declare.DeclaredUsers;
 import com.gomomento.valkey.operator.core.declare.Password;
-import com.gomomento.valkey.operator.core.model.Fingerprint;
 import com.gomomento.valkey.operator.core.model.SecretText;
 import com.gomomento.valkey.operator.core.plan.ServerConfig;
 import com.gomomento.valkey.operator.core.plan.SpecInForce;
@@ -18,8 +17,8 @@ import com.gomomento.valkey.operator.core.port.Journal;
 import com.gomomento.valkey.operator.core.port.PasswordPort;
 import com.gomomento.valkey.operator.core.reconcile.step.ActionJournal;
 import com.gomomento.valkey.operator.core.reconcile.step.FirstChoices;
+import com.gomomento.valkey.operator.core.secret.PasswordBytes;
 import com.gomomento.valkey.operator.core.volume.Storage;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -78,7 +77,7 @@ record BindingStep(PasswordPort port, AccessFacts facts, GatedSecretWriter secre
 
     /** A server that does not answer gets the password when it is back. Waiting for it could outlast the grace period of the old one. */
     private boolean worksEverywhere(SecretText password, AccessReport.Users users) {
-        String login = "#" + Fingerprint.sha256Hex(password.reveal().getBytes(StandardCharsets.ISO_8859_1));
+        String login = "#" + PasswordBytes.hash(password.reveal());
         return users.file().equals(facts.view().aclFile())
                 && users.proven().containsAll(facts.servers().keySet())
                 && users.file().stream()

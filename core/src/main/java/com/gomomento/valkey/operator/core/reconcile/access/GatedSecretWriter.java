@@ -60,7 +60,7 @@ final class GatedSecretWriter {
     boolean write(String key, Journal.Entry line, Supplier<ActionResult> request) {
         Optional<Ledger.Refusal> refusal = Optional.ofNullable(refusals.get(key));
         tellRefusal(key);
-        if (refusal.filter(last -> last.retryAt().isAfter(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
+        if (refusal.filter(last -> last.holdsAt(context.now())).isPresent() || !gate.isOpenOnFreshInputs()) {
             return false;
         }
         ActionResult result = request.get();

@@ -39,7 +39,7 @@ public final class BackupStep {
         Map<String, ActionResult> results = new LinkedHashMap<>();
         for (BackupAction action : actions) {
             boolean waits = Optional.ofNullable(ledger.refusals().get(action.key()))
-                    .filter(refusal -> refusal.retryAt().isAfter(context.now()))
+                    .filter(refusal -> refusal.holdsAt(context.now()))
                     .isPresent();
             if (waits || (needsFreshInputs(action) && !gate.isOpenOnFreshCopies())) {
                 continue;

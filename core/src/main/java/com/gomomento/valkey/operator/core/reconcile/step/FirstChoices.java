@@ -116,7 +116,7 @@ public final class FirstChoices {
     /** Sends a request unless it was refused a moment ago, and reads the cluster again. Returns true if this request has made the change. */
     private boolean write(String key, Supplier<ActionResult> request) {
         Ledger.Refusal refusal = ledger.refusals().get(key);
-        if (refusal != null && refusal.retryAt().isAfter(now)) {
+        if (refusal != null && refusal.holdsAt(now)) {
             return false;
         }
         ClusterDeclaration owner = cluster.declaration();
